@@ -21,7 +21,7 @@ from portal.platform.newcomers import InvitedPerson
 
 WORDS = {"kind": BodyKind, "audience": GovernanceAudience, "joining": BodyJoining}
 #: What an entry says beside the terms of its body.
-OTHER = {"key", "made", "seats", "joined", "asked"}
+OTHER = {"key", "made", "seats", "deputies", "joined", "asked"}
 
 
 def schedule(demo: Demo) -> None:
@@ -33,6 +33,8 @@ def schedule(demo: Demo) -> None:
             demo.add(at(f"{seat[3]} 16:00"), appoint_to_seat, entry, seat)
             if entry.get("rivals"):
                 demo.add(at(f"{seat[3]} 16:00") + timedelta(hours=2), accept_rules, entry, seat)
+        for deputy in entry.get("deputies", ()):
+            demo.add(at(f"{deputy[3]} 16:00"), appoint_deputy, entry, deputy)
         for name, day in entry.get("joined", ()):
             demo.add(at(f"{day} 11:30"), join_body, entry, (name, ""))
         for name, day, message in entry.get("asked", ()):
@@ -58,6 +60,18 @@ def appoint_to_seat(demo: Demo, entry: Entry, seat: list[str], *, now: datetime)
         votes=role != "secretary",
         organisation_id=employer.id if employer else None,
         days=rules.SeatPeriod(last=last),
+    )
+    invitee = InvitedPerson(email=demo.person(name).email)
+    seats.appoint(body, invitee, terms, actor=demo.actor(OFFICE, now=now), now=now)
+
+
+def appoint_deputy(demo: Demo, entry: Entry, deputy: list[str], *, now: datetime) -> None:
+    """Let somebody stand in for the holder of a seat."""
+    name, organisation, holder, _day = deputy
+    body = demo.bodies[entry["key"]]
+    terms = seats.SeatTerms(
+        organisation_id=demo.organisations[organisation].id,
+        deputy_of_id=one(BodySeat, body_id=body.id, person_id=demo.people[holder]).id,
     )
     invitee = InvitedPerson(email=demo.person(name).email)
     seats.appoint(body, invitee, terms, actor=demo.actor(OFFICE, now=now), now=now)

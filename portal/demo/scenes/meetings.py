@@ -90,6 +90,12 @@ def meeting_of(entry: Entry) -> BodyMeeting:
     return one(BodyMeeting, title=title_in_both(entry))
 
 
+def find_item(key: str) -> Entry:
+    """Return an item of any meeting by its key in the content."""
+    every: list[Entry] = [item for entry in read("meetings")["meeting"] for item in entry["item"]]
+    return next(item for item in every if item.get("key") == key)
+
+
 def call_meeting(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Call a meeting in time."""
     meeting = meeting_of(entry)
@@ -104,9 +110,10 @@ def answer_call(demo: Demo, entry: Entry, name: str, *, now: datetime) -> None:
 
 
 def record_meeting(demo: Demo, entry: Entry, *, now: datetime) -> None:
-    """Say that everybody came, write the minutes, and number what was resolved."""
+    """Say that everybody came but the deputies, write the minutes, and number what was resolved."""
     meeting, actor = meeting_of(entry), demo.actor(OFFICE, now=now)
-    presences = {place.seat.id: Presence.PRESENT for place in queries.places(meeting, now=now)}
+    seats = [place.seat for place in queries.places(meeting, now=now)]
+    presences = {seat.id: Presence.PRESENT for seat in seats if not seat.deputy_of_id}
     attendance.save_attendance(meeting, presences, actor=actor, now=now)
     for item_entry in entry["item"]:
         item = one(AgendaItem, meeting_id=meeting.id, title=title_in_both(item_entry))
@@ -115,8 +122,9 @@ def record_meeting(demo: Demo, entry: Entry, *, now: datetime) -> None:
         text = text_in_both(item_entry, "minutes")
         minutes.write(item, text, version=item.version, actor=actor, now=now)
         if "outcome" in item_entry:
-            words = resolution_words(demo, item_entry)
-            resolutions.resolve(item, words, key=uuid7(), replaces=None, actor=actor, now=now)
+            words, earlier = resolution_words(demo, item_entry), item_entry.get("replaces")
+            old = one(Resolution, title=title_in_both(find_item(earlier))) if earlier else None
+            resolutions.resolve(item, words, key=uuid7(), replaces=old, actor=actor, now=now)
 
 
 def resolution_words(demo: Demo, item_entry: Entry) -> resolutions.ResolutionWords:
@@ -125,7 +133,7 @@ def resolution_words(demo: Demo, item_entry: Entry) -> resolutions.ResolutionWor
         title=title_in_both(item_entry),
         text=text_in_both(item_entry, "proposal"),
         outcome=ResolutionOutcome.of(item_entry["outcome"]),
-        audience=GovernanceAudience.MEMBERS,
+        audience=GovernanceAudience.of(item_entry.get("audience", "members")),
         owner_id=demo.people[item_entry["owner"]] if "owner" in item_entry else None,
         due_on=demo.calendar.day(item_entry["due"]) if "due" in item_entry else None,
     )

@@ -6,11 +6,11 @@ from typing import Any
 from sqlalchemy import select
 
 from portal.core.wording import Bilingual
-from portal.demo.content import Entry, first_person, read, text_in_both, texts, title_in_both
+from portal.demo.content import Entry, first_person, read, texts, title_in_both
+from portal.demo.scenes.meetings import find_item
 from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.extensions import db
-from portal.governance.meetings.service import resolutions
 from portal.governance.strategy.service import consultations, responses, strategies
 from portal.models import (
     Consultation,
@@ -20,7 +20,6 @@ from portal.models import (
     GovernanceAudience,
     Organisation,
     Resolution,
-    ResolutionOutcome,
     Strategy,
     StrategyAction,
     ThoughtOutcome,
@@ -46,7 +45,7 @@ def schedule(demo: Demo) -> None:
     plan = script["strategy"]
     demo.add(at(plan["begun"]), write_strategy, plan)
     demo.add(at(plan["proposed"]), propose_strategy)
-    demo.add(at(plan["adopted"]), adopt_strategy, plan)
+    demo.add(at(plan["adopted"]), adopt_strategy)
     for aim in plan["aim"]:
         for action in aim["action"]:
             for reading in action["readings"]:
@@ -189,19 +188,10 @@ def propose_strategy(demo: Demo, *, now: datetime) -> None:
     strategies.propose(strategy, actor=demo.actor(OFFICE, now=now), now=now)
 
 
-def adopt_strategy(demo: Demo, plan: Entry, *, now: datetime) -> None:
-    """Let the board adopt it."""
-    day = demo.calendar.day(int(plan["adopted"].split()[0]))
-    words = resolutions.ResolutionWords(
-        title=title_in_both(plan["resolution"]),
-        text=text_in_both(plan["resolution"], "text"),
-        outcome=ResolutionOutcome.ADOPTED,
-        audience=GovernanceAudience.EVERYBODY,
-    )
+def adopt_strategy(demo: Demo, *, now: datetime) -> None:
+    """Enter that the board adopted it at its meeting."""
+    resolution = one(Resolution, title=title_in_both(find_item("strategy")))
     actor = demo.actor(OFFICE, now=now)
-    resolution = resolutions.write(
-        Resolution(decided_on=day), demo.bodies["board"], words, actor=actor, now=now
-    )
     strategies.adopt(one(Strategy, number=1), resolution, actor=actor, now=now)
 
 

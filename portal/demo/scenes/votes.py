@@ -1,4 +1,4 @@
-"""What the members voted on: a fee that is decided, statutes that are open, an election to come."""
+"""What the members voted on: a fee that is decided, statutes that are open, elections to come."""
 
 from datetime import datetime, timedelta
 
@@ -60,6 +60,7 @@ def prepare_vote(demo: Demo, entry: Entry, *, now: datetime) -> None:
         opens_at=at(entry["opens"]),
         closes_at=at(entry["closes"]),
         majority=BallotMajority.of(entry.get("majority", "simple")),
+        secret=entry.get("secret", False),
         seats=entry.get("seats", 1),
         seats_body_id=demo.bodies[entry["elected_to"]].id if "elected_to" in entry else None,
     )

@@ -11,6 +11,7 @@ from portal.models import (
     Body,
     BodyKind,
     BodyMeeting,
+    BodySeat,
     Consultation,
     ConsultationAnswer,
     ConsultationQuestion,
@@ -65,6 +66,10 @@ def test_bodies_meet_resolve_and_have_something_waiting(demo_app):
     [annual] = every(BodyMeeting, BodyMeeting.body.has(kind=BodyKind.ASSEMBLY))
     assert (annual.state, annual.starts_at > NOW) == ("called", True)
     assert sorted(row.state for row in every(FollowUp)) == [*["done"] * 3, *["open"] * 3]
+    [newer] = every(Resolution, Resolution.supersedes_id.is_not(None))
+    assert "A lower price for guests" in newer.title
+    [deputy] = every(BodySeat, BodySeat.deputy_of_id.is_not(None))
+    assert deputy.body.kind is BodyKind.BOARD
     assert [row.resolution.outcome for row in every(WrittenProcedure)] == ["adopted"]
 
 
@@ -73,6 +78,9 @@ def test_members_were_heard_before_the_strategy_and_are_asked_again(demo_app):
     [strategy] = every(Strategy)
     assert (first.state, strategy.state, second.state) == ("answered", "adopted", "published")
     assert first.closes_on < strategy.resolution.decided_on < second.opens_on
+    assert (
+        "on the strategy" in db.session.get(AgendaItem, strategy.resolution.item_id).meeting.title
+    )
     assert second.opens_on < NOW.date() < second.closes_on
     answered = every(ConsultationAnswer, ConsultationAnswer.outcome.is_not(None))
     assert {row.outcome for row in answered} == set(ThoughtOutcome)
@@ -106,6 +114,7 @@ def test_the_story_is_read_on_its_pages_in_either_language(copy):
     with copy.app_context():
         [reader] = every(Person, Person.name == "Ragnhild Tveitnes")
         [budget] = every(BodyMeeting, BodyMeeting.title.contains("on the budget"))
+        [annual] = every(BodyMeeting, BodyMeeting.title.contains("Annual meeting"))
         [thought] = every(ConsultationAnswer, ConsultationAnswer.text.startswith("Bring three"))
         [norwegian] = every(ConsultationAnswer, ConsultationAnswer.text.startswith("Et lydtett"))
         [vote] = every(Ballot, Ballot.resolution_id.is_not(None))
@@ -128,6 +137,8 @@ def test_the_story_is_read_on_its_pages_in_either_language(copy):
          ["To besøk i året koster mindre", "Inviter innkjøpere", "Innkjøperne kom to ganger"]),
         ("consultation_thought", {"id": norwegian.id},
          [norwegian.text, "The old mixing room"], [norwegian.text, "Det gamle mikserommet"]),
+        ("meeting", {"id": annual.id},
+         ["Secret votes in this meeting", "The empty seat on the board"], ["Hemmelige avstemn"]),
         ("ballot", {"id": vote.id}, *wording),
         ("resolution", {"id": vote.resolution_id}, *wording),
         ("resolutions", {"q": "four per cent"}, *fee),
