@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from icalendar import Calendar
 
 from portal.core import clock
 from portal.models import SeatRole
@@ -21,9 +22,8 @@ def board(make, credentials):
     return body
 
 
-def test_from_the_call_to_approved_minutes(db_session, board, visitors, pass_time):
-    db_session.commit()
-    kari = visitors()
+def call_meeting(kari, paper):
+    """Plan a meeting with one item and its paper, and call it."""
     kari.sign_in(SECRETARY)
     kari.go("/boards/styret/meetings")
     kari.follow("Plan a meeting")
@@ -35,10 +35,30 @@ def test_from_the_call_to_approved_minutes(db_session, board, visitors, pass_tim
     kari.fill("Title", "A loan")
     kari.tick("To decide")
     kari.fill("What is the body asked to adopt?", "The board borrows a million.")
+    kari.page.set_input_files("input[type=file]", paper)
     kari.press("Put it on the agenda")
     kari.follow("Call the meeting")
     kari.press("Call the meeting")
     kari.sees("The meeting is called. Everybody gets an e-mail with the agenda.")
+
+
+def read_the_call(per, paper):
+    """Find the meeting in the calendar entry of the letter, and its paper behind the button."""
+    [entry] = Calendar.from_ical(per.newest_letter(MEMBER).calendar).walk("VEVENT")
+    assert "Board meeting in May" in entry["SUMMARY"]
+    assert (entry["LOCATION"], entry.duration > timedelta(0)) == ("Room 2", True)
+    per.go(per.letter(MEMBER))
+    per.sign_in(MEMBER)
+    address = per.page.get_by_role("link", name=paper.name).get_attribute("href")
+    assert per.page.request.get(per.address + address).body() == paper.read_bytes()
+
+
+def test_from_the_call_to_approved_minutes(db_session, board, visitors, pass_time, tmp_path):
+    db_session.commit()
+    kari, per, paper = visitors(), visitors(), tmp_path / "terms.pdf"
+    paper.write_bytes(b"%PDF-1.4 terms of the loan")
+    call_meeting(kari, paper)
+    read_the_call(per, paper)
 
     pass_time(timedelta(days=10))
     kari.sign_in(SECRETARY)
@@ -57,7 +77,6 @@ def test_from_the_call_to_approved_minutes(db_session, board, visitors, pass_tim
     kari.press("Write it down")
     kari.confirm("Send the minutes")
 
-    per = visitors()
     per.sign_in(MEMBER)
     per.sees("Approve the minutes: %(title)s", title="Board meeting in May")
     per.go(per.letter(MEMBER))

@@ -7,7 +7,7 @@ import pytest
 from portal.platform import jobs
 from tests.factories.base import days
 from tests.factories.members import today
-from tests.journeys.visitor import Visitor
+from tests.journeys.visitor import LINK, Visitor
 
 MEMBER, OFFICE = "kari@fjord.example", "olga@cluster.example"
 TITLE, THOUGHT = "What do we do until 2030?", "A quiet room for recordings."
@@ -85,6 +85,17 @@ def take_up(olga: Visitor) -> None:
     olga.confirm("Publish what became of it")
 
 
+def read_draft(olga: Visitor, kari: Visitor) -> None:
+    """Let the draft be read, and find it as a member."""
+    olga.go("/strategy/versions")
+    olga.follow("Further together")
+    olga.press("Let it be read")
+    kari.sign_in(MEMBER)
+    kari.go("/strategy")
+    kari.follow("Read the draft")
+    kari.sees("Rooms that we share")
+
+
 def adopt(olga: Visitor) -> None:
     """Enter the resolution of the board."""
     olga.go("/strategy/versions")
@@ -107,11 +118,13 @@ def test_a_thought_becomes_a_part_of_the_strategy(people, visitors, pass_time):
     answer(kari)
     pass_time(timedelta(days=16))
     write_strategy(olga)
+    read_draft(olga, kari)
     take_up(olga)
     work(olga)
+    letter = " ".join(kari.newest_letter(MEMBER).text.split())
+    assert all(each in letter for each in (THOUGHT, "Seven of you asked", "Rooms that we share"))
     adopt(olga)
-    kari.go(kari.letter(MEMBER))
-    kari.sign_in(MEMBER)
+    kari.go(next(path for path in LINK.findall(letter) if path.startswith("/consultations")))
     kari.sees("Taken up")
     kari.page.get_by_role("link", name=kari.label_pattern("Follow this thought")).click()
     kari.check_page()

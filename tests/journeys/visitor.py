@@ -10,7 +10,7 @@ from pathlib import Path
 from babel.messages.pofile import read_po
 from flask import Flask
 from playwright.sync_api import Browser, Locator, Page, expect
-from sqlalchemy import select
+from sqlalchemy import Row, select
 
 from portal.extensions import db
 from portal.models import OutgoingMail
@@ -208,14 +208,18 @@ class Visitor:
         """Return what the page is called."""
         return self.page.locator("h1").inner_text()
 
+    def newest_letter(self, address: str) -> Row[str, str]:
+        """Return the text and the calendar entry of the newest letter to an address."""
+        newest = select(OutgoingMail.text, OutgoingMail.calendar).filter_by(recipient=address)
+        newest = newest.order_by(OutgoingMail.created_at.desc(), OutgoingMail.id.desc())
+        with self.app.app_context():
+            letter = db.session.execute(newest).first()
+        assert letter, f"there is no letter to {address}"
+        return letter
+
     def letter(self, address: str) -> str:
         """Open the newest letter to an address; return the path that its button leads to."""
-        with self.app.app_context():
-            newest = select(OutgoingMail.text).where(OutgoingMail.recipient == address)
-            text = db.session.scalar(
-                newest.order_by(OutgoingMail.created_at.desc(), OutgoingMail.id.desc()).limit(1)
-            )
-        assert text, f"there is no letter to {address}"
+        text = self.newest_letter(address).text
         links = LINK.findall(text)
         assert links, text
         return links[0]

@@ -1,14 +1,31 @@
 """What meetings and resolutions show on the page of a body, and who reads their papers."""
 
+from collections.abc import Sequence
 from datetime import datetime
+from typing import Protocol
 
 from portal.core.hooks import hook_into
 from portal.governance.bodies.panels import OF_BODY
 from portal.governance.meetings import policy
 from portal.governance.meetings.queries import meetings, resolutions, written_procedures
-from portal.models import Actor, AgendaItem, Body, WrittenProcedure
+from portal.models import Actor, AgendaItem, Body, BodyMeeting, WrittenProcedure
 from portal.web import files
-from portal.web.panels import Panel
+from portal.web.panels import Panel, sort_panels
+
+
+class AboutMeeting(Protocol):
+    """A provider of a panel beside a meeting and its minutes."""
+
+    def __call__(self, meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Panel | None:
+        """Return its panel for this reader, if it has one."""
+
+
+OF_MEETING: list[AboutMeeting] = []
+
+
+def of_meeting(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Sequence[Panel]:
+    """Return the panels that other subjects add to a coming meeting, or to its minutes."""
+    return sort_panels(subject(meeting, actor=actor, now=now) for subject in OF_MEETING)
 
 
 def init_app() -> None:

@@ -170,7 +170,10 @@ class ItemFields(Form):
         _("What is the body asked to adopt?"), description=_("The exact words of the resolution.")
     )
     paper = UploadField(
-        _("Add a paper"), description=_("A PDF, an Office document or a picture. One at a time.")
+        _("Add a paper"),
+        description=_(
+            "PDF, Word, Excel, PowerPoint or a picture, at most 20 megabytes. One at a time."
+        ),
     )
 
     def words(self) -> ItemWords:

@@ -44,7 +44,10 @@ class ProposalForm(ReplacementMixin, BlankForm):
         description=_("The exact words of the resolution."),
     )
     text = marked_field(_("Why?"))
-    paper = UploadField(_("A paper"), description=_("A PDF, an Office document or a picture."))
+    paper = UploadField(
+        _("A paper"),
+        description=_("PDF, Word, Excel, PowerPoint or a picture, at most 20 megabytes."),
+    )
     closes_at = ZonedField(
         _("Until when can they answer?"), validators=[InputRequired(_("Choose a day and a time."))]
     )

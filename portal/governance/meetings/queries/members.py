@@ -7,7 +7,7 @@ from uuid import UUID
 
 from sqlalchemy import ColumnElement, Label, Row, Select, case, func, select
 
-from portal.core.alphabet import name_key, organisation_key
+from portal.core.alphabet import name_key
 from portal.extensions import db
 from portal.governance.bodies.queries.electorate import is_member, select_voting_members
 from portal.governance.bodies.queries.seats import select_people
@@ -33,6 +33,7 @@ from portal.models import (
     ResultRow,
 )
 from portal.platform import language
+from portal.platform.names import are_called
 from portal.platform.paging import Order, PageOfRows, page
 
 BY_NAME = Order(Organisation.name_key, Organisation.id)
@@ -76,7 +77,7 @@ def members(meeting: BodyMeeting, words: str, mark: str | None, *, now: datetime
     """Return a page of the members by name, perhaps of those whose name has some words."""
     rows = select_members(meeting, now=now)
     if words:
-        rows = rows.where(Organisation.name_key.contains(organisation_key(words), autoescape=True))
+        rows = rows.where(are_called(words, Organisation.id, found_in="organisation"))
     return page(rows, BY_NAME, mark, size=ON_A_PAGE)
 
 

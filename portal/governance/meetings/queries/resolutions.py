@@ -93,7 +93,10 @@ def select_resolutions(filters: ResolutionFilter, *, actor: Actor | None) -> Sel
         of = select(FollowUp.resolution_id).where(FollowUp.state == filters.state)
         rows = rows.where(Resolution.id.in_(of))
     for word in filters.words.split()[:MOST_WORDS]:
-        matches = (column.icontains(word, autoescape=True) for column in SEARCHED)
+        spellings = sorted({word.replace("'", "’"), word.replace("’", "'")})
+        matches = (
+            column.icontains(each, autoescape=True) for column in SEARCHED for each in spellings
+        )
         rows = rows.where(or_(*matches))
     return rows
 

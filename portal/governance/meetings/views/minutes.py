@@ -11,6 +11,7 @@ from portal.governance.blueprint import bp
 from portal.governance.meetings import policy, rules
 from portal.governance.meetings.documents import write_minutes as write_document
 from portal.governance.meetings.forms.minutes import CorrectionForm, MinutesForm, ResolutionForm
+from portal.governance.meetings.panels import of_meeting
 from portal.governance.meetings.queries import approval
 from portal.governance.meetings.queries import meetings as meeting_queries
 from portal.governance.meetings.queries import minutes as queries
@@ -107,16 +108,15 @@ def minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     may_approve = any(map(rules.can_still_approve, came)) or members.approves
     return render_template(
         "governance/meetings/minutes.html",
-        meeting=meeting,
-        read=read,
+        meeting=meeting, read=read, members=members,
         waiting=[row.seat.person for row in waiting],
-        members=members,
         corrections=corrections(there, members.disputing, read, actor=actor),
         approves=may_approve and minuted,
         corrects=(may_approve or bool(came)) and minuted,
         moves={move.name for move in MEETING.open_to(meeting, actor=actor)},
         settled=is_undisputed(read, members.disputing, now=now),
-    )
+        panels=of_meeting(meeting, actor=actor, now=now),
+    )  # fmt: skip
 
 
 def is_undisputed(

@@ -379,8 +379,8 @@ def update_action(
 
 def remove_readings(action: StrategyAction, day: date, *, actor: Actor, now: datetime) -> None:
     """Take back what was told of an action for a day."""
-    told = select(StrategyReading).filter_by(action_id=action.history_id, read_on=day)
-    if readings := db.session.scalars(told.with_for_update()).all():
+    of_day = select(StrategyReading).filter_by(action_id=action.history_id, read_on=day)
+    if readings := db.session.scalars(of_day.with_for_update()).all():
         for reading in readings:
             db.session.delete(reading)
         about = About(details={"day": day.isoformat()})

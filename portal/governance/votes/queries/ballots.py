@@ -1,8 +1,9 @@
 """Votes, and what was chosen in them."""
 
 from collections.abc import Mapping, Sequence
-from datetime import datetime, timedelta
+from datetime import datetime, time, timedelta
 from uuid import UUID
+from zoneinfo import ZoneInfo
 
 from sqlalchemy import Select, exists, func, or_, select, true
 from sqlalchemy.orm import joinedload, selectinload
@@ -21,15 +22,17 @@ from portal.models import (
     BallotVote,
     Body,
     BodyKind,
+    BodyMeeting,
     BodySeat,
     Person,
     PersonState,
 )
-from portal.platform.language import by_name
+from portal.platform.language import by_name, day_of, zone
 from portal.platform.paging import Order, PageOfRows, page
 
 #: So long the office is reminded of somebody who was elected and has no seat.
 REMEMBERED = timedelta(days=90)
+MOST_IN_MEETING = 50
 NEWEST_FIRST = Order(Ballot.opens_at, Ballot.id, descending=True)
 WITH_OPTIONS = selectinload(Ballot.options).options(
     joinedload(BallotOption.person), joinedload(BallotOption.organisation)
@@ -45,6 +48,22 @@ def latest_ballots(*, actor: Actor) -> Sequence[Ballot]:
     """Return the votes that opened last, or open next."""
     rows = Ballot.visible_to(actor).order_by(Ballot.opens_at.desc(), Ballot.id.desc())
     return db.session.scalars(rows.limit(5)).all()
+
+
+def secret_ballots(meeting: BodyMeeting, *, actor: Actor) -> Sequence[Ballot]:
+    """Return the secret votes that are open at some time on the day of a meeting."""
+    day = day_of(meeting.starts_at, zone())
+    begins = datetime.combine(day, time.min, ZoneInfo(zone()))
+    rows = Ballot.visible_to(actor).where(
+        Ballot.body_id == meeting.body_id,
+        Ballot.secret,
+        Ballot.state != BallotState.CANCELLED,
+        Ballot.opens_at < begins + timedelta(days=1),
+        Ballot.closes_at > begins,
+    )
+    in_order = rows.order_by(Ballot.opens_at, Ballot.id).limit(MOST_IN_MEETING)
+    whole = in_order.options(joinedload(Ballot.options).joinedload(BallotOption.person))
+    return db.session.scalars(whole).unique().all()
 
 
 def ballot(id: UUID, *, actor: Actor) -> Ballot:
