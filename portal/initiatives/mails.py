@@ -20,6 +20,7 @@ class LetterWords:
 
 #: Follows where one side wrote something to the other.
 THEY_WRITE = N_("They write: %(text)s")
+ON_THE_PAGE = N_("A reply to this e-mail does not go to them. The button leads to the request.")
 ANSWER_BY = N_("Answer %(company)s by %(day)s: yes, no with a reason, or a question.")
 ENDS_ON = N_("The contract with %(partner)s ends on %(day)s")
 ENDED_ON = N_("The contract with %(partner)s ended on %(day)s")
@@ -147,7 +148,7 @@ def letter(
         "agreed": how_much(request, request.agreed), "quantity": request.quantity,
         "delivered": how_much(request, request.delivered), "day": request.due_on, "text": text,
     }  # fmt: skip
-    paragraphs = (*words.paragraphs, *((THEY_WRITE,) if text else ()))
+    paragraphs = (*words.paragraphs, *((THEY_WRITE, ON_THE_PAGE) if text else ()))
     return Letter(
         **mail.to(person),
         subject=Sentence(words.subject, values),

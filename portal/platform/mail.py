@@ -50,7 +50,7 @@ GIVEN_UP = (Job.name == SEND, Job.failed_at.is_not(None))
 HELD_BACK = "held back"
 #: Whom letters are from while the cluster has no address.
 NO_ADDRESS = "portal@localhost"
-#: Words, and the address under our own roof to which they lead.
+#: Words, and the address in the portal to which they lead.
 Link = tuple[Sentence, str]
 #: What may be a web address in a line, without the marks of the sentence behind it.
 ADDRESS = re.compile(r"""(https?://[^\s<>"]*[^\s<>"'’”».,;:!?)])""")

@@ -68,7 +68,7 @@ class Undelivered(Exception):
 def send(message: EmailMessage, address: str, patience: Timeouts = PATIENCE) -> None:
     """Speak SMTP: smtp:// with STARTTLS when the server offers it, smtps:// encrypted at once.
 
-    Raises Returned when there is no such mailbox, and never will be, else Undelivered.
+    Raises AddressRefused when there is no such mailbox, and never will be, else Undelivered.
     """
     from smtplib import SMTPException  # noqa: PLC0415 - the worker's business, not the web's
 

@@ -1,7 +1,6 @@
 """Hours with mentors and sessions of cohorts in calendars, in the reader's language."""
 
 from collections.abc import Iterable
-from dataclasses import replace
 from datetime import datetime
 from uuid import UUID
 
@@ -33,10 +32,7 @@ def entries_of_cohorts(person_id: UUID, *, base: str, now: datetime) -> Iterable
     A company that joins later finds what was planned before.
     """
     for session in cohort_queries.sessions_in_calendar(person_id, now=now):
-        entry = calendar_entry(session)
-        if entry.cancelled:  # Outlook shows what is cancelled like everything else
-            entry = replace(entry, title=str(_("Cancelled: %(event)s", event=entry.title)))
-        yield entry
+        yield calendar_entry(session)
 
 
 def session_entry(session: MentorSession, *, base: str) -> CalendarEntry:

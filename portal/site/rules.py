@@ -34,7 +34,7 @@ def nothing_new(stored: Mapping[str, str], written: Mapping[str, str]) -> Senten
 
 
 def own_path(address: str) -> str:
-    """Return the path of an address under our own roof, or the home page for any other.
+    """Return the path of an address in the portal, or the home page for any other.
 
     Backslashes and control characters are what browsers read as something else than we do.
     """

@@ -17,7 +17,7 @@ from portal.web import static_compression
 
 OURS = Path(__file__).parent.parent / "static"
 BOOTSTRAP = Path(str(resources("flask_bootstrap"))) / "static" / "bootstrap5" / "css"
-SHELVES = {"bootstrap/": BOOTSTRAP}
+LIBRARY_FOLDERS = {"bootstrap/": BOOTSTRAP}
 HASHED = re.compile(r"(/static/.+)\.[0-9a-f]{12}(\.\w+)\Z")
 FOR_EVER = "public, max-age=31536000, immutable"
 AN_HOUR = 3600
@@ -88,8 +88,8 @@ def asset(name: str) -> str:
     """Return the address of a static file, which changes when the file does."""
     if name in SETTLED and not current_app.config["DEVELOPMENT"]:
         return SETTLED[name]
-    shelf = next((shelf for shelf in SHELVES if name.startswith(shelf)), "")
-    file = SHELVES.get(shelf, OURS) / name.removeprefix(shelf)
+    prefix = next((each for each in LIBRARY_FOLDERS if name.startswith(each)), "")
+    file = LIBRARY_FOLDERS.get(prefix, OURS) / name.removeprefix(prefix)
     SETTLED[name] = hashed_address(name, file, file.stat().st_mtime_ns)
     return SETTLED[name]
 

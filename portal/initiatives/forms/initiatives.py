@@ -98,7 +98,11 @@ class ContractForm(BlankForm):
         description=_("60 days before, it stands on the desk of those who look after it."),
     )  # fmt: skip
     file = UploadField(
-        _("The contract"), description=_("Only those who lead it, and staff, see it.")
+        _("The contract"),
+        description=_(
+            "PDF, Word, Excel, PowerPoint or a picture, at most 20 megabytes."
+            " Only those who lead it, and staff, see it."
+        ),
     )
 
     def terms(self) -> ContractTerms:
@@ -114,7 +118,13 @@ class EditContractForm(Edited, Form):
 
     partner_id = SelectField(_("With whom?"), coerce=as_id)
     title, starts_on, ends_on = ContractForm.title, ContractForm.starts_on, ContractForm.ends_on
-    new_file = UploadField(_("A newer file"), description=_("It takes the place of the old one."))
+    new_file = UploadField(
+        _("A newer file"),
+        description=_(
+            "PDF, Word, Excel, PowerPoint or a picture, at most 20 megabytes."
+            " It takes the place of the old one."
+        ),
+    )
     may_end = BooleanField(
         _("It may end. Nobody has to be reminded of it."),
         description=_("A later last day takes an earlier tick away."),

@@ -45,16 +45,16 @@ def letters(session: CohortSession, people: Iterable[Person], words: Words) -> S
         "place": session.place,
     }
     paragraphs = [text for text in words[1] if text != WHERE or session.place]
-    entry = calendar_entry(session)
+    url = address_of(session)
     return [
         Letter(
             **mail.to(person),
             subject=Sentence(words[0], values),
             paragraphs=tuple(Sentence(text, values) for text in paragraphs),
             prose="" if session.cancelled_at else session.text,
-            button=(Sentence(N_("Open the session")), entry.url),
+            button=(Sentence(N_("Open the session")), url),
             why=Sentence(TAKES_PART, values),
-            entry=entry,
+            entry=entry_for(session, person),
             place=session.place,
         )
         for person in people
@@ -69,12 +69,25 @@ def releases(session: CohortSession, people: Iterable[Person]) -> Sequence[Lette
     return [replace(each, entry=entry, prose="", button=None, why=why) for each in notices]
 
 
+def address_of(session: CohortSession) -> str:
+    """Return the link to a session."""
+    return mail.link(f"/programmes/sessions/{session.id}")
+
+
+def entry_for(session: CohortSession, person: Person) -> CalendarEntry:
+    """Return a session as calendars read it, in somebody's language."""
+    with language.in_language(person.language):
+        return calendar_entry(session)
+
+
 def calendar_entry(session: CohortSession) -> CalendarEntry:
     """Return a session as calendars read it; its version says how often it was changed."""
-    url = mail.link(f"/programmes/sessions/{session.id}")
+    url, title = address_of(session), session.title
+    if session.cancelled_at:  # Outlook shows what is cancelled like everything else
+        title = language.translate(N_("Cancelled: %(event)s"), event=title)
     return CalendarEntry(
         uid=uid("cohort-session", session.id),
-        title=session.title,
+        title=title,
         starts_at=session.starts_at,
         ends_at=session.starts_at + timedelta(minutes=session.minutes),
         place=session.place,

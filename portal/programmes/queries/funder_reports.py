@@ -75,17 +75,17 @@ def changes_of_older_aid(report: FunderReport, last: FunderReport) -> Sequence[t
 
     Only for days that an older report told of and these two do not: no number of theirs shows it.
     """
-    told = exists().where(
+    is_reported = exists().where(
         FunderReport.programme_id == report.programme_id,
         FunderReport.state == ReportState.HANDED_OVER,
         AidEntry.granted_on.between(FunderReport.from_on, FunderReport.to_on),
     )
-    is_new = ~told.where(FunderReport.made_at >= AidEntry.created_at)
+    is_new = ~is_reported.where(FunderReport.made_at >= AidEntry.created_at)
     cents = func.sum(AidEntry.cents)
     statement = (
         select(Organisation.display_name, cents)
         .select_from(AidEntry)
-        .where(came_with_a_place(report.programme), told, is_new)
+        .where(came_with_a_place(report.programme), is_reported, is_new)
         .where(AidEntry.created_at > last.made_at)
         .where(*(~AidEntry.granted_on.between(each.from_on, each.to_on) for each in (report, last)))
         .group_by(Organisation.id)

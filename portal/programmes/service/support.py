@@ -76,7 +76,9 @@ def worth_by_scheme(agreement: Agreement) -> Mapping[AidScheme, int]:
     return {schemes[key]: amount for key, amount in worth.items()}
 
 
-def valued(worth: Mapping[AidScheme, int], *, now: datetime) -> Mapping[AidScheme, AidValue]:
+def convert_to_euro(
+    worth: Mapping[AidScheme, int], *, now: datetime
+) -> Mapping[AidScheme, AidValue]:
     """Value sums in øre at today's rate. Raises Refused without one."""
     if not worth:
         return {}
@@ -104,7 +106,7 @@ def hold_room(
     agreement: Agreement, company: Organisation, *, about: Row, known: bool = True, now: datetime
 ) -> None:
     """Hold room for the aid of a place. Raises Refused where it does not fit."""
-    for scheme, value in valued(worth_by_scheme(agreement), now=now).items():
+    for scheme, value in convert_to_euro(worth_by_scheme(agreement), now=now).items():
         ledger.hold_aid(company, scheme, value, about=about, needs_history=known, now=now)
 
 
@@ -119,7 +121,7 @@ def why_unfit(
 ) -> Sentence | None:
     """Say why the aid of a place cannot be given today: the rate may have changed since."""
     try:
-        if values := valued(worth_by_scheme(agreement), now=now):
+        if values := convert_to_euro(worth_by_scheme(agreement), now=now):
             ceilings.require_room(company, values, about=about, now=now)
     except Refused as refusal:
         return refusal.reason
@@ -155,7 +157,7 @@ def unfit_offers(
     together = {id: set(own[0].undertaking(on)) for id, own in rooms.items()}
     unknown = aid_queries.without_history(set().union(*together.values()))
     try:
-        values = valued(worth, now=now)
+        values = convert_to_euro(worth, now=now)
     except Refused as refusal:
         return UnfitOffers(no_rate=refusal.reason, unknown=unknown, waiting=set(rooms))
     without_room = [
@@ -203,7 +205,7 @@ def grant(
 ) -> None:
     """Grant what a signed agreement brings."""
     purpose = Bilingual.of(participation.cohort, "name")
-    for scheme, value in valued(worth_by_scheme(agreement), now=now).items():
+    for scheme, value in convert_to_euro(worth_by_scheme(agreement), now=now).items():
         words = AidWords(scheme=scheme, purpose=purpose)
         organisation = participation.organisation
         ledger.grant(organisation, value, words, about=participation, actor=actor, now=now)

@@ -65,8 +65,8 @@ def reopen(application: Application, form: ReopenForm) -> ResponseReturnValue:
             actor=current_actor(),
             now=request_time(),
         )
-        told = _("These pages are open again, and we wrote to the applicant.")
-        flash_applicant_told(application, told)
+        message = _("These pages are open again, and we wrote to the applicant.")
+        flash_applicant_told(application, message)
         return redirect(url_for(".assess", id=application.id))
     closed = not_reopenable(application, decided=False, now=request_time())
     return form.page("programmes/corrections/reopen.html", application=application, closed=closed)

@@ -109,8 +109,8 @@ def assess_again(application: Application, form: AssessAgainForm) -> ResponseRet
         service.assess_again(
             application, reason=why, by_language=texts, actor=actor, now=request_time()
         )
-        told = _("The application is in assessment again, and the applicant is told.")
-        flash_applicant_told(application, told)
+        message = _("The application is in assessment again, and the applicant is told.")
+        flash_applicant_told(application, message)
         if not queries.checklist(application).complete:
             flash(_("Its checklist is not filled in. Do that before you decide."), "warning")
         return redirect_to_decision(application)
@@ -180,8 +180,8 @@ def revoke_decision(decision: ApplicationDecision) -> ResponseReturnValue:
 def publish_decision(decision: ApplicationDecision) -> ResponseReturnValue:
     """Let one decision take effect."""
     service.publish(decision, actor=current_actor(), now=request_time())
-    told = _("The decision is published, and the applicant is told.")
-    flash_applicant_told(decision.application, told)
+    message = _("The decision is published, and the applicant is told.")
+    flash_applicant_told(decision.application, message)
     return redirect_to_decision(decision.application)
 
 

@@ -89,8 +89,8 @@ def take_back_offer(offer: Offer, form: TakeBackForm) -> ResponseReturnValue:
             actor=current_actor(),
             now=request_time(),
         )
-        told = _("The offer is taken back, and the applicant is told.")
-        flash_applicant_told(offer.application, told)
+        message = _("The offer is taken back, and the applicant is told.")
+        flash_applicant_told(offer.application, message)
         return redirect(url_for(".assess", id=offer.application_id))
     may = not is_closed(offer, "revoke")
     return form.page("programmes/offers/take_back.html", offer=offer, may=may)

@@ -259,3 +259,5 @@ def test_a_cancelled_session_says_so_in_the_calendar_that_is_followed(browser, m
     browser.get("events.calendar_feed", token=address.rsplit("/", 1)[1].removesuffix(".ics"))
     [event] = Calendar.from_ical(browser.response.data).walk("VEVENT")
     assert (event["SUMMARY"], event["STATUS"]) == ("Cancelled: Selling abroad", "CANCELLED")
+    browser.get("programmes.cohort_session_calendar", id=meeting.id)
+    assert "SUMMARY:Cancelled: Selling abroad" in browser.response.text

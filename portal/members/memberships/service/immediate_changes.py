@@ -61,8 +61,8 @@ def start_at_once(
         raise Refused(TWO)
     span = {"from_on": from_on, "to_on": to_on}
     membership = start_membership(organisation, tier, **span, actor=actor, now=now)
-    told = answer_application(membership, (from_on, to_on), actor=actor, now=now)
-    if len(membership.periods) > 1 and not told:
+    is_notified = answer_application(membership, (from_on, to_on), actor=actor, now=now)
+    if len(membership.periods) > 1 and not is_notified:
         announce_return(membership, from_on, now=now)
     return membership
 
@@ -106,9 +106,9 @@ def renew_at_once(
     span = {"from_on": from_on, "to_on": to_on}
     had_lapsed = status_of(membership, now=now) is MembershipStatus.LAPSED
     period = renew(membership, tier, **span, actor=actor, now=now)
-    told = answer_request(period, actor=actor, now=now)
-    told |= answer_application(membership, (from_on, to_on), actor=actor, now=now)
-    if had_lapsed and not told:
+    is_notified = answer_request(period, actor=actor, now=now)
+    is_notified |= answer_application(membership, (from_on, to_on), actor=actor, now=now)
+    if had_lapsed and not is_notified:
         announce_return(membership, from_on, now=now)
     return period
 
