@@ -7,7 +7,7 @@ from portal.models import Actor, ResultRow
 from portal.web.panels import Line
 
 ASKED = (N_("Would you read applications?"), N_("“%(call)s”. Say how many, or that you cannot."))
-IN = (N_("Your reviews are in"), N_("“%(call)s”. You can change them until the stage is over."))
+IN = (N_("Your reviews are in"), N_("“%(call)s”. You can change them until the team has decided."))
 READ_ONE = N_("Read one application")
 ONE_WAITS = N_("“%(call)s”. It waits for your review.")
 READ = (N_("Read %(number)s applications"), N_("“%(call)s”. They wait for your review."))

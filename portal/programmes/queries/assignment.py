@@ -33,10 +33,9 @@ from portal.models import (
     ReviewerState,
     ReviewerTie,
     ReviewState,
-    RubricCriterion,
     organisation_tag,
 )
-from portal.programmes.queries.reviews import is_owed
+from portal.programmes.queries.reviews import is_owed, is_unscored
 from portal.programmes.rules.assignment import LEFT, Reader, ReviewsNeeded, less_given_from_trade
 
 #: Marks a tie that is already stored, as a conflict or a review.
@@ -97,11 +96,9 @@ def pool(stage: CallStage) -> Pool:
 
 def select_reviews(stage: CallStage) -> Select[UUID, UUID, UUID, bool, bool, bool]:
     """Select the reviews of a stage: whether each counts, was left unread, or gave no score."""
-    is_scored = select(RubricCriterion.id).filter_by(stage_id=stage.id).exists()
-    handed_in = Review.state == ReviewState.SUBMITTED
-    unscored = and_(handed_in, Review.score.is_(None), is_scored).label("unscored")
+    unscored = is_unscored().label("unscored")
     will_come = and_(is_owed(), Person.state == PersonState.ACTIVE)
-    counts = or_(handed_in, will_come).label("counts")
+    counts = or_(Review.state == ReviewState.SUBMITTED, will_come).label("counts")
     was_left = (Review.void_reason == LEFT).label("was_left")
     return (
         select(Review.id, Review.application_id, Review.reviewer_id, counts, was_left, unscored)

@@ -6,20 +6,25 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import and_, func, select
+from sqlalchemy import ColumnElement, and_, func, select
 
+from portal.core.errors import present
 from portal.extensions import db
 from portal.models import (
     Application,
     ApplicationDecision,
     ApplicationState,
     CallStage,
+    ConflictOfInterest,
+    ConflictState,
     Outcome,
     Review,
+    Reviewer,
     ReviewState,
     RubricCriterion,
     SubmittedReview,
 )
+from portal.programmes.queries.reviews import is_unscored
 
 Comments = Mapping[RubricCriterion, Sequence[str]]
 
@@ -30,35 +35,50 @@ class Basis:
 
     reviews: int
     wanted: int
+    open_tie: bool
     comments: Comments
 
 
 def basis_of(decisions: Sequence[ApplicationDecision], *, now: datetime) -> Mapping[UUID, Basis]:
     """Return the basis of decisions by application; one that is in no stage has none."""
-    handed_in = select(func.count(Review.id)).where(
+    handed_in = select(Review.id).where(
         Review.application_id == Application.id,
         Review.stage_id == CallStage.id,
         Review.state == ReviewState.SUBMITTED,
     )
+    counted = (
+        handed_in.where(~is_unscored()).with_only_columns(func.count(Review.id)).scalar_subquery()
+    )
+    tied = handed_in.join(Review.reviewer).join(ConflictOfInterest, is_open_conflict()).exists()
     statement = (
-        select(Application.id, handed_in.scalar_subquery(), CallStage.reviews_wanted)
+        select(Application.id, counted, CallStage.reviews_wanted, tied)
         .join(CallStage, CallStage.id == Application.stage_id)
         .where(Application.id.in_([each.application_id for each in decisions]))
     )
     final = [each.application_id for each in decisions if each.outcome is not Outcome.ADVANCE]
     comments = shared_comments(final, before=now)
     return {
-        id: Basis(reviews=reviews, wanted=wanted, comments=comments.get(id, {}))
-        for id, reviews, wanted in db.session.execute(statement)
+        id: Basis(reviews=reviews, wanted=wanted, open_tie=open_tie, comments=comments.get(id, {}))
+        for id, reviews, wanted, open_tie in db.session.execute(statement)
     }
+
+
+def is_open_conflict() -> ColumnElement[bool]:
+    """Return what joins a review to a tie of its reviewer that nobody has judged."""
+    return and_(
+        ConflictOfInterest.application_id == Review.application_id,
+        ConflictOfInterest.person_id == Reviewer.person_id,
+        ConflictOfInterest.state == ConflictState.OPEN,
+    )
 
 
 def comments_for_applicant(application: Application) -> Comments:
     """Return what an applicant reads of its reviews: what was there when two agreed on it."""
     decision = application.published_decision
-    approved_at = (decision.approved_at or decision.published_at) if decision else None
-    if approved_at is None or application.state is ApplicationState.IN_REVIEW:
+    is_assessed = application.state is ApplicationState.IN_REVIEW
+    if decision is None or is_assessed or decision.outcome is Outcome.ADVANCE:
         return {}
+    approved_at = present(decision.approved_at or decision.published_at)
     return shared_comments([application.id], before=approved_at).get(application.id, {})
 
 

@@ -35,6 +35,7 @@ from portal.models import (
     ReviewerTie,
     ReviewScore,
     ReviewState,
+    RubricCriterion,
     Section,
     StoredFile,
     Tag,
@@ -189,6 +190,15 @@ def is_owed() -> ColumnElement[bool]:
     return and_(Review.state == ReviewState.ASSIGNED, is_changeable())
 
 
+def is_unscored() -> ColumnElement[bool]:
+    """Say whether a review was handed in without a score, in a stage that has scores."""
+    weighted = select(RubricCriterion.id).where(
+        RubricCriterion.stage_id == Review.stage_id, RubricCriterion.weight > 0
+    )
+    has_scores = weighted.correlate(Review).exists()
+    return and_(Review.state == ReviewState.SUBMITTED, Review.score.is_(None), has_scores)
+
+
 def count_owed(reviewer: Reviewer) -> int:
     """Return how many reviews somebody has yet to hand in."""
     statement = select(func.count(Review.id)).join(Review.application)
@@ -206,12 +216,12 @@ def own_review(id: UUID, *, actor: Actor) -> Review:
         stage.selectinload(CallStage.criteria),
         application.joinedload(Application.organisation),
         application.selectinload(Application.revisions),
-        application.selectinload(Application.decisions),
+        application.joinedload(Application.decisions),
         joinedload(Review.reviewer),
         joinedload(Review.revision),
         selectinload(Review.scores),
     )
-    return present(db.session.scalar(statement.options(*whole)))
+    return present(db.session.scalars(statement.options(*whole)).unique().first())
 
 
 def answers_shown(review: Review) -> Mapping[str, object]:

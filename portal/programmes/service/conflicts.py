@@ -108,10 +108,10 @@ def uphold(conflict: ConflictOfInterest, *, actor: Actor, now: datetime) -> bool
     """
     lock(conflict.application)
     judge(conflict, "uphold", actor=actor, now=now)
-    had_part = take_back_part(conflict.application, conflict.person_id, actor=actor, now=now)
     for review in queries.reviews_of(conflict.person_id, conflict.application_id):
         if review.state is not ReviewState.VOID:
             reviews.take_away(review, reason=TIED, actor=actor, now=now)
+    had_part = take_back_part(conflict.application, conflict.person_id, actor=actor, now=now)
     record(ReviewAction.CONFLICT_UPHELD, conflict, actor=actor, now=now)
     return had_part
 

@@ -218,8 +218,7 @@ def ask_for_call_if_silent(request: FigureRequest, *, now: datetime) -> None:
 def look_up(request: FigureRequest, *, now: datetime) -> None:
     """Save what open registers know of a company that does not answer.
 
-    That it is closed is the answer to its newest request alone: earlier it was in business. Nor
-    does it replace figures of a day before the company was deleted.
+    That it is closed is the answer to its newest request alone: earlier it was in business.
     """
     lock(request)
     is_unreachable = request.fate is CompanyFate.UNREACHABLE
@@ -229,12 +228,20 @@ def look_up(request: FigureRequest, *, now: datetime) -> None:
     if closure := closure_figure(company_record):
         if request.state in queries.UNANSWERED:
             waive(request, reason=closure.source, actor=PORTAL, now=now)
-        deleted_on = company_record and company_record.deleted_on
-        had_figures = deleted_on and deleted_on > request.as_of and request.values
-        if not had_figures and not register_lookups.has_later_request(request):
+        if not was_in_business(request, company_record) and not register_lookups.has_later_request(
+            request
+        ):
             request.fate = CompanyFate.CLOSED
             return
     save_register_values(request, company_record, now=now)
+
+
+def was_in_business(request: FigureRequest, company_record: CompanyRecord | None) -> bool:
+    """Tell whether a company that closed had figures on a request's day, which then stay."""
+    if company_record and company_record.deleted_on:
+        return company_record.deleted_on > request.as_of and bool(request.values)
+    # Of a bankruptcy we have no day; none was known when the register's figures were saved.
+    return any(value.source is FigureSource.REGISTER for value in request.values)
 
 
 def save_register_values(

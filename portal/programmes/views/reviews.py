@@ -123,7 +123,7 @@ def save_review(review: Review, form: ReviewForm) -> ResponseReturnValue:
     if review.state is not ReviewState.SUBMITTED:
         flash(_("Saved. Tick “My review is finished” when it is."))
         return redirect(url_for(".review", id=review.id))
-    flash(_("Your review is in. You can change it until the stage is over."), "good")
+    flash(_("Your review is in. You can change it until the team has decided."), "good")
     return redirect(url_for(".reviews"))
 
 

@@ -247,8 +247,9 @@ def test_nothing_is_filled_in_for_somebody_who_trades_alone(browser, session, co
     assert not browser.get("figures.answer", token=link).select("[name^=figure_][value='12']")
 
 
-def test_figures_of_a_day_stay_when_the_company_is_deleted_later(
-    session, later, company, figure_request, run_jobs
+@pytest.mark.parametrize(("news", "value"), [("deleted_on", date(2026, 5, 1)), ("bankrupt", True)])
+def test_figures_of_a_day_stay_when_the_company_closes_later(
+    session, later, company, figure_request, run_jobs, news, value
 ):
     known = record(company, datetime(2026, 3, 20, tzinfo=UTC))
     session.add(known)
@@ -256,7 +257,8 @@ def test_figures_of_a_day_stay_when_the_company_is_deleted_later(
         later(*day)
         run_jobs()
     later(2026, 5, 2)
-    known.deleted_on, known.asked_at = date(2026, 5, 1), clock.now()
+    setattr(known, news, value)
+    known.asked_at = clock.now()
     run_jobs()
     assert (figure_request.fate, told(session)) == (None, [("employees", 1, 1200, "register")])
     for day in ((2026, 8, 31), (2026, 10, 1)):

@@ -10,6 +10,7 @@ from portal.models import (
     ConflictOfInterest,
     OutgoingMail,
     ReviewState,
+    RubricCriterion,
     Section,
     StageResult,
 )
@@ -151,3 +152,26 @@ def test_a_review_without_a_score_leaves_room_for_another(browser, team, read, c
     browser.sign_in(team)
     browser.press("programmes.share_out", "Give it to them", id=read.stage.id)
     assert "nothing to share out" in browser.get("programmes.share_out", id=read.stage.id).text
+
+
+def test_where_nothing_is_weighted_no_score_is_missed(browser, session, team, read, case):
+    read.stage.reviews_wanted = 1
+    session.scalars(select(RubricCriterion)).one().weight = 0
+    case.score("3")
+    browser.sign_in(team)
+    assert "nothing to share out" in browser.get("programmes.share_out", id=read.stage.id).text
+
+
+def test_who_approves_reads_of_a_tie_and_of_a_review_without_a_score(
+    browser, session, team, colleague, case
+):
+    case.score("none")
+    decision = turn_down(browser, session, team, case.application)
+    browser.sign_in(colleague)
+    page = browser.get("programmes.approve_decision", id=decision.id)
+    assert ("0 of 2 reviews" in page.text, "conflict of interest" in page.text) == (True, False)
+    browser.sign_in(case.review.reviewer.person)
+    ties = {"ties": "Alfa Marine", "confidential": "y"}
+    browser.fill("programmes.accept_reviewing", ties, id=case.review.reviewer_id)
+    browser.sign_in(colleague)
+    assert "conflict of interest" in browser.get("programmes.approve_decision", id=decision.id).text
