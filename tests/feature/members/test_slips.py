@@ -144,12 +144,5 @@ def test_who_grew_while_lapsed_is_not_renewed_in_too_small_a_kind(browser, make)
     browser.sign_in(make.staff("membership"))
     page = browser.fill("members.renew", expect=422, slug=organisation.slug)
     assert "3" in page.select_one("#tier-error").text
-
-
-def test_an_end_also_ends_what_a_merge_left_until_the_membership_begins(browser, make):
-    later, bridging = member_between(make, 60, 425), member_between(make, -100, 200)
-    bridging.organisation = later.organisation
-    bridging.ends_on, bridging.end_reason = today() + timedelta(days=60), EndReason.MERGED
-    browser.sign_in(make.staff("membership"))
-    browser.fill("members.end_membership", {"reason": "dissolved"}, slug=later.organisation.slug)
-    assert bridging.ends_on == later.ends_on < today() + timedelta(days=2)
+    long_ago = {"to_on": f"{today() - timedelta(days=95)}"}
+    browser.fill("members.renew", long_ago, slug=organisation.slug)

@@ -169,8 +169,8 @@ def renew(
     lock_membership(membership, now=now)
     periods, grace = periods_of(membership), cluster.grace()
     is_past = any(to_on <= each.from_on <= cluster.today(now=now) for each in periods)
-    was_unlimited = not periods or periods[-1].to_on + grace <= cluster.today(now=now)
-    if not is_past and (was_unlimited or periods[-1].tier_id != tier.id):
+    counts_again = not periods or periods[-1].to_on <= cluster.today(now=now) - grace < to_on
+    if not is_past and (counts_again or periods[-1].tier_id != tier.id):
         seats.require_seats_for_people(membership.organisation_id, tier)
     if wrong := memberships.wrong_period(periods, from_on, to_on=to_on):
         raise Mistake("from_on", wrong)
@@ -244,18 +244,6 @@ def end_membership(
     membership.end_note, membership.notice_given_on = note, None
     shown = "" if reason is EndReason.EXCLUDED else note  # all staff and colleagues read this line
     record(MemberAction.MEMBERSHIP_ENDED, membership, note=shown, actor=actor, now=now)
-    end_bridging(membership, max(ends_on, cluster.today(now=now)))
-
-
-def end_bridging(membership: Membership, ends_on: date) -> None:
-    """End too the membership that a merge left to fill the time until this one begins."""
-    others = select(Membership).where(
-        Membership.organisation_id == membership.organisation_id,
-        Membership.id != membership.id,
-        Membership.ends_on > ends_on,
-    )
-    for other in db.session.scalars(others):
-        other.ends_on = ends_on
 
 
 def change_tier(

@@ -70,9 +70,8 @@ def withdraw_notice(membership: Membership, *, actor: Actor, now: datetime) -> N
     membership.ends_on = membership.end_reason = None
     action = MemberAction.EXCLUSION_TAKEN_BACK if was_excluded else MemberAction.NOTICE_WITHDRAWN
     record(action, membership, actor=actor, now=now)
-    if over:  # it may have applied anew
-        applications.close_fulfilled(membership, actor=actor, now=now)
-    if was_told:
+    has_applied = over and applications.close_fulfilled(membership, actor=actor, now=now)
+    if was_told or has_applied:
         write = partial(mails.notice_withdrawn, has_lapsed=has_lapsed(membership, now=now))
         notify(membership, partial(write, membership, who=actor), now=now)
 
