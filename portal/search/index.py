@@ -41,14 +41,18 @@ def note_changes(session: Session, _context: object) -> None:
         for source in SOURCES.values():
             if type(row) is source.model or type(row) in source.follows:
                 changed = session.info.setdefault(CHANGED, {})
-                changed.setdefault((source.kind, type(row)), set()).add(followed_id(source, row))
+                changed.setdefault((source.kind, type(row)), set()).update(
+                    followed_ids(source, row)
+                )
 
 
-def followed_id(source: Source, row: Any) -> UUID:
-    """Return the id by which the documents are found that hang on a row."""
+def followed_ids(source: Source, row: Any) -> set[UUID]:
+    """Return the ids by which the documents are found that hang on a row."""
     followed = source.follows.get(type(row))
-    id: UUID = getattr(row, followed) if isinstance(followed, str) else row.id
-    return id
+    if not isinstance(followed, str):
+        return {row.id}
+    own = row.id if type(row) is source.model else None  # it may name another of its kind
+    return {id for id in (getattr(row, followed), own) if id}
 
 
 def forget_changes(session: Session, rolled_back: SessionTransaction) -> None:

@@ -4,11 +4,12 @@ from collections.abc import Iterator, Sequence
 from uuid import UUID
 
 from sqlalchemy import select
+from sqlalchemy.orm import joinedload
 
 from portal.core.wording import N_
 from portal.extensions import db
-from portal.models import Resolution
-from portal.platform.language import LANGUAGES
+from portal.models import Resolution, ResolutionOutcome
+from portal.platform.language import LANGUAGES, in_language, translate
 from portal.search import Document, Source, declare
 from portal.search.texts import join_texts
 
@@ -20,15 +21,26 @@ def init_app() -> None:
 
 def documents(ids: Sequence[UUID]) -> Iterator[Document]:
     """Make documents of resolutions. One that was written once is found in both languages."""
-    for row in db.session.scalars(select(Resolution).where(Resolution.id.in_(ids))):
+    rows = select(Resolution).where(Resolution.id.in_(ids))
+    for row in db.session.scalars(rows.options(joinedload(Resolution.replaced_by))):
         for language in LANGUAGES[:2]:
+            with in_language(language):
+                mark = describe_standing(row)
             yield Document(
                 subject_id=row.id,
                 language=language,
-                title=getattr(row.titles, language),
+                title=getattr(row.titles, language) + (f" ({mark})" if mark else ""),
+                prominent=not mark,
                 text=join_texts(row.number, getattr(row.texts, language), between=": "),
                 address=f"/resolutions/{row.id}",
             )
+
+
+def describe_standing(row: Resolution) -> str:
+    """Say why a resolution does not hold, if it does not: its words read as if it did."""
+    if row.replaced_by:
+        return translate(N_("replaced by %(number)s"), number=row.replaced_by.number)
+    return "" if row.outcome is ResolutionOutcome.ADOPTED else translate(row.outcome.label)
 
 
 RESOLUTIONS = Source(
@@ -38,4 +50,5 @@ RESOLUTIONS = Source(
     model=Resolution,
     documents=documents,
     visible=Resolution.visible_to,
+    follows={Resolution: "supersedes_id"},
 )

@@ -62,7 +62,8 @@ def secret_ballots(meeting: BodyMeeting, *, actor: Actor) -> Sequence[Ballot]:
         Ballot.closes_at > begins,
     )
     in_order = rows.order_by(Ballot.opens_at, Ballot.id).limit(MOST_IN_MEETING)
-    whole = in_order.options(joinedload(Ballot.options).joinedload(BallotOption.person))
+    people = joinedload(Ballot.options).joinedload(BallotOption.person)
+    whole = in_order.options(people, joinedload(Ballot.resolution))
     return db.session.scalars(whole).unique().all()
 
 

@@ -127,3 +127,15 @@ def test_a_chair_who_stepped_out_hears_of_other_requests_beside_their_own(
         browser.sign_in(seat.person)
         page = browser.get("governance.minutes", id=past_meeting.id)
         assert ("Somebody asks for a correction" in page.text) is is_told
+
+
+def test_the_search_says_which_resolutions_do_not_hold(browser, make, kari, past_meeting):
+    browser.sign_in(kari)
+    item = past_meeting.items[0]
+    browser.fill("governance.resolve", {"outcome": "adopted"}, id=item.id)
+    [link] = browser.get("governance.meeting", id=past_meeting.id).select("a[href*='replaces=']")
+    replaces = link["href"].rpartition("=")[2]
+    words = {"outcome": "rejected", "replaces_id": replaces}
+    browser.fill("governance.resolve", words, id=item.id)
+    found = browser.get("search.results", q="million").main.text
+    assert ("(replaced by " in found, "(Rejected)" in found) == (True, True)

@@ -64,6 +64,7 @@ def test_a_secret_vote_stands_with_the_meeting_of_its_day_and_its_minutes(browse
     with recorded_statements() as statements:
         page = browser.get("governance.minutes", id=id).main
     assert len(statements) <= 12
+    assert "Adopted 2027-1" in page.text
     assert "In favour: 1, Against: 0" in page.text
     assert page.select(f"a[href$='{ballot.id}']")
 
@@ -85,3 +86,19 @@ def test_the_chair_of_the_assembly_writes_to_who_represents_a_member(browser, se
     browser.fill("governance.write_to_body", words, slug=assembly.slug)
     recipients = set(session.scalars(select(OutgoingMail.recipient)))
     assert recipients == {chair.email, representative.email}
+
+
+def test_the_minutes_say_that_too_few_votes_elected_nobody(browser, make):
+    make.voting_member()
+    times = {"opens_at": days(-1), "closes_at": days(-0.999), "record_on": days(-2).date()}
+    ballot = make.Ballot(
+        kind="election", seats_body=make.Body(), secret=True, quorum_percent=50,
+        state=BallotState.SCHEDULED, **times,
+    )  # fmt: skip
+    make.BallotOption(ballot=ballot, answer="candidate", person=make.Person(name="Ada Berg"))
+    meeting = make.BodyMeeting(body=ballot.body, starts_at=days(-1))
+    browser.sign_in(make.staff("membership"))
+    browser.fill("governance.enter_counts", {"used": "0", "votes_0": "0"}, id=ballot.id)
+    certify(browser, make, ballot)
+    page = browser.get("governance.meeting", id=meeting.id).main
+    assert ("Nobody is elected." in page.text, "Ada Berg: 0" in page.text) == (True, True)
