@@ -64,9 +64,9 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
         )  # fmt: skip
     if links:
         yield Line(
-            title=Sentence(N_("Who controls whom? Links to judge: %(number)s"),
+            title=Sentence(N_("Under one control? Links to judge: %(number)s"),
                            {"number": links}),
-            why=Sentence(N_("Companies share their ceilings of aid while one controls the other.")),
+            why=Sentence(N_("Companies under one control share their ceilings of aid.")),
             endpoint="aid.index",
         )  # fmt: skip
 

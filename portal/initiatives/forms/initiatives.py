@@ -101,7 +101,7 @@ class ContractForm(BlankForm):
         _("The contract"),
         description=_(
             "PDF, Word, Excel, PowerPoint or a picture, at most 20 megabytes."
-            " Only those who lead it, and staff, see it."
+            " Only those who lead the initiative, and staff, see it."
         ),
     )
 

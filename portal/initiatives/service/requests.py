@@ -72,7 +72,7 @@ def ask(
         raise Mistake("seen_version", CHANGED)
     tier_id = catalogue_queries.tier_of(organisation.id, now=now)
     if reason := rules.missing_right(item, tier_id, company=organisation.display_name):
-        raise Refused(reason)
+        raise Mistake("organisation_id", reason) if len(actor.standings) > 1 else Refused(reason)
     day = today(now=now)
     request = HelpRequest(
         id=key, item=item, organisation=organisation, asked_by_id=actor.id, asked_on=day,
