@@ -4,7 +4,6 @@ from collections.abc import Iterator, Sequence
 from uuid import UUID
 
 from sqlalchemy import select
-from sqlalchemy.orm import joinedload
 
 from portal.core.wording import N_
 from portal.extensions import db
@@ -21,11 +20,16 @@ def init_app() -> None:
 
 def documents(ids: Sequence[UUID]) -> Iterator[Document]:
     """Make documents of resolutions. One that was written once is found in both languages."""
-    rows = select(Resolution).where(Resolution.id.in_(ids))
-    for row in db.session.scalars(rows.options(joinedload(Resolution.replaced_by))):
+    # Not by `replaced_by`: that may have been loaded before the successor was written.
+    later = select(Resolution.supersedes_id, Resolution.number)
+    successors = {
+        id: number
+        for id, number in db.session.execute(later.where(Resolution.supersedes_id.in_(ids)))
+    }
+    for row in db.session.scalars(select(Resolution).where(Resolution.id.in_(ids))):
         for language in LANGUAGES[:2]:
             with in_language(language):
-                mark = describe_standing(row)
+                mark = describe_standing(row, successors.get(row.id))
             yield Document(
                 subject_id=row.id,
                 language=language,
@@ -36,10 +40,10 @@ def documents(ids: Sequence[UUID]) -> Iterator[Document]:
             )
 
 
-def describe_standing(row: Resolution) -> str:
+def describe_standing(row: Resolution, replaced_by: str | None) -> str:
     """Say why a resolution does not hold, if it does not: its words read as if it did."""
-    if row.replaced_by:
-        return translate(N_("replaced by %(number)s"), number=row.replaced_by.number)
+    if replaced_by:
+        return translate(N_("replaced by %(number)s"), number=replaced_by)
     return "" if row.outcome is ResolutionOutcome.ADOPTED else translate(row.outcome.label)
 
 

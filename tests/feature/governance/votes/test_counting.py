@@ -102,3 +102,15 @@ def test_the_minutes_say_that_too_few_votes_elected_nobody(browser, make):
     certify(browser, make, ballot)
     page = browser.get("governance.meeting", id=meeting.id).main
     assert ("Nobody is elected." in page.text, "Ada Berg: 0" in page.text) == (True, True)
+
+
+def test_what_a_vote_replaces_says_so_in_the_search(browser, make):
+    make.voting_member()
+    times = {"opens_at": days(-2), "closes_at": days(-1), "record_on": days(-3).date()}
+    ballot = make.ballot(secret=True, **times)
+    ballot.replaces = make.Resolution(body=ballot.body, number="2001-4", title="Rent")
+    browser.sign_in(make.staff("membership"))
+    counts = {"used": "1", "votes_0": "1", "votes_1": "0", "votes_2": "0"}
+    browser.fill("governance.enter_counts", counts, id=ballot.id)
+    certify(browser, make, ballot)
+    assert "Rent (replaced by " in browser.get("search.results", q="Rent").main.text
