@@ -110,8 +110,7 @@ def redirect_with_message(delegate_id: UUID, text: str) -> ResponseReturnValue:
 @allows(policy.speaks_for, on=queries.delegate)
 def accept(delegate: Delegate) -> ResponseReturnValue:
     """Take the place that is offered."""
-    if delegate.state is not DelegateState.CONFIRMED:  # else it was pressed twice
-        service.accept(delegate, actor=current_actor(), now=request_time())
+    service.accept(delegate, actor=current_actor(), now=request_time())
     return redirect_with_message(delegate.id, _("The place is booked. See you there!"))
 
 
