@@ -20,7 +20,7 @@ class LetterWords:
 
 #: Follows where one side wrote something to the other.
 THEY_WRITE = N_("They write: %(text)s")
-ON_THE_PAGE = N_("A reply to this e-mail does not go to them. The button leads to the request.")
+ON_THE_PAGE = N_("A reply to this e-mail goes to the cluster. The button leads to the request.")
 ANSWER_BY = N_("Answer %(company)s by %(day)s: yes, no with a reason, or a question.")
 ENDS_ON = N_("The contract with %(partner)s ends on %(day)s")
 ENDED_ON = N_("The contract with %(partner)s ended on %(day)s")
