@@ -22,6 +22,7 @@ def test_an_event_is_edited_though_its_free_ticket_is_off_sale(browser, another_
     browser.fill("events.edit_event", {"title_en": "Mended"}, slug=event.slug)
     page = another_browser.get("events.event", slug=event.slug)
     assert ("Mended" in page.text, "Register yourself" in page.text) == (True, False)
+    assert "No ticket is on offer at the moment." in page.text
 
 
 def test_accepting_twice_by_the_link_is_no_error(app, browser, session, make):
