@@ -67,14 +67,7 @@ def test_the_office_gets_ready_and_experts_read(
     for expert, address in zip((first, second), EXPERTS, strict=True):
         come_back(expert, address)
         try_everything_else(expert)
-    first.go("/label/assessments/evidence")
-    first.follow("Begin to read")
-    first.fill("Points", "3")
-    first.fill("Comment", "Convincing")
-    first.press("Save and go on")
-    first.press("Ask the office")
-    first.fill("What do you want to know?", "Since when?")
-    first.press("Send the question")
+    score_and_ask(first)
 
     office.go(office.letter(leader.email))
     office.sign_in(leader.email)
@@ -93,6 +86,18 @@ def test_the_office_gets_ready_and_experts_read(
     come_back(second, "ole@assessors.example")
     second.sees("There is nothing to read now")
     enter_result(office, leader)
+
+
+def score_and_ask(expert):
+    """Score the first question with a comment, and ask the office about the next."""
+    expert.go("/label/assessments/evidence")
+    expert.follow("Begin to read")
+    expert.fill("Points", "3")
+    expert.fill("Comment", "Convincing")
+    expert.press("Save and go on")
+    expert.press("Ask the office")
+    expert.fill("What do you want to know?", "Since when?")
+    expert.press("Send the question")
 
 
 def enter_result(office, leader):

@@ -67,3 +67,23 @@ def test_an_older_page_does_not_undo_the_change_of_a_role(browser, make, session
     assert not session.scalars(live).one().listed
     browser.send("initiatives.end_person", id=other.id)
     assert session.scalar(live) is None
+
+
+def test_who_chose_the_wrong_one_of_two_companies_reads_so_at_that_field(browser, make, member):
+    outsider = make.Organisation(display_name="Aas Consulting")
+    person = make.colleague(outsider, "administrator")
+    make.Affiliation(person=person, organisation=member[0])
+    browser.sign_in(person, now=NOW)
+    wish = {"wish": "Sort our pictures.", "organisation_id": str(outsider.id)}
+    page = browser.fill("initiatives.ask", wish, expect=422, id=make.CatalogueItem().id)
+    assert "Aas Consulting" in page.select_one("#organisation_id-error").text
+
+
+def test_who_answers_reads_that_nobody_confirmed_the_company(
+    browser, make, session, member, item, expert
+):
+    ask(browser, make, member, item, role="member")
+    browser.sign_in(expert.person, now=NOW)
+    assert "Nobody has confirmed" not in browser.get("initiatives.answer", id=only(session).id).text
+    member[0].confirmed_at = None
+    assert "Nobody has confirmed" in browser.get("initiatives.answer", id=only(session).id).text

@@ -139,3 +139,12 @@ def test_the_search_says_which_resolutions_do_not_hold(browser, make, kari, past
     browser.fill("governance.resolve", words, id=item.id)
     found = browser.get("search.results", q="million").main.text
     assert ("(replaced by " in found, "(Rejected)" in found) == (True, True)
+
+
+@pytest.mark.parametrize("typed", ["year's", "year’s"])
+def test_resolutions_are_found_with_either_apostrophe(browser, make, board, kari, typed):
+    make.Resolution(body=board, title="The year’s budget")
+    make.Resolution(body=board, title="Last year's accounts")
+    browser.sign_in(kari)
+    found = browser.get("governance.resolutions", q=typed).main.text
+    assert ("budget" in found, "accounts" in found) == (True, True)
