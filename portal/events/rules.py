@@ -151,14 +151,19 @@ def for_anybody(ticket: TicketType) -> bool:
     return not (ticket.price_ore or ticket.members_only)
 
 
+def is_open_to_guests(ticket: TicketType) -> bool:
+    """Tell whether people without an organisation can get a ticket now."""
+    return ticket.on_sale and for_anybody(ticket)
+
+
 def has_free_ticket(event: Event) -> bool:
     """Tell whether there is a ticket for people without an organisation."""
-    return any(ticket.on_sale and for_anybody(ticket) for ticket in event.tickets)
+    return any(map(is_open_to_guests, event.tickets))
 
 
 def takes_guests(event: Event, tickets: Iterable[TicketType]) -> bool:
     """Tell whether people without an organisation can get one of an event's tickets."""
-    return event.open_to_all and any(each.on_sale and for_anybody(each) for each in tickets)
+    return event.open_to_all and any(map(is_open_to_guests, tickets))
 
 
 def lacks(event: Event, *, now: datetime) -> list[Sentence]:
@@ -244,7 +249,7 @@ def too_old(pending: UnconfirmedRegistration, *, now: datetime) -> Sentence | No
     if now >= pending.expires_at:
         return Sentence(N_("This link is too old. Register again, and we send you a new one."))
     ticket = pending.ticket
-    if not (pending.event.open_to_all and ticket.on_sale and for_anybody(ticket)):
+    if not (pending.event.open_to_all and is_open_to_guests(ticket)):
         return Sentence(N_("This ticket is not given out any more. See what there is now."))
     return None
 

@@ -8,6 +8,7 @@ from portal.core.hooks import hook_into
 from portal.governance.bodies.panels import OF_BODY
 from portal.governance.meetings import policy
 from portal.governance.meetings.queries import meetings, resolutions, written_procedures
+from portal.governance.meetings.rules import NOT_HELD_YET
 from portal.models import Actor, AgendaItem, Body, BodyMeeting, WrittenProcedure
 from portal.web import files
 from portal.web.panels import Panel, sort_panels
@@ -24,8 +25,13 @@ OF_MEETING: list[AboutMeeting] = []
 
 
 def of_meeting(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Sequence[Panel]:
-    """Return the panels that other subjects add to a coming meeting, or to its minutes."""
+    """Return the panels that other subjects add to a meeting."""
     return sort_panels(subject(meeting, actor=actor, now=now) for subject in OF_MEETING)
+
+
+def of_coming_meeting(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Sequence[Panel]:
+    """Return those panels until a meeting is held; then they stand with its minutes."""
+    return of_meeting(meeting, actor=actor, now=now) if meeting.state in NOT_HELD_YET else ()
 
 
 def init_app() -> None:

@@ -30,6 +30,7 @@ SILENCE = timedelta(days=7)
 JOINED_BEFORE = timedelta(minutes=30)
 DECISIONS = (ResolutionOutcome.ADOPTED, ResolutionOutcome.REJECTED)
 #: States in which the minutes are sent, and who came can change no more.
+NOT_HELD_YET = (BodyMeetingState.PLANNED, BodyMeetingState.CALLED)
 MINUTES_SENT = (BodyMeetingState.MINUTED, BodyMeetingState.APPROVED)
 NO_AGENDA = Sentence(N_("Put something on the agenda first."))
 PAST = Sentence(N_("This meeting lies in the past. Choose another time first."))

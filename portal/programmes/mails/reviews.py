@@ -59,7 +59,7 @@ def to_read(reviewer: Reviewer, number: int) -> Letter:
     )
 
 
-def corrected(review: Review) -> Letter:
+def correction_notice(review: Review) -> Letter:
     """Tell a reviewer of a correction; the stage may be blind, so the applicant is not named."""
     values, page = sentence_values(review.reviewer), f"/programmes/reviews/{review.id}"
     return Letter(

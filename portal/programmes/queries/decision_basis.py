@@ -39,7 +39,7 @@ class Basis:
     comments: Comments
 
 
-def basis_of(decisions: Sequence[ApplicationDecision], *, now: datetime) -> Mapping[UUID, Basis]:
+def basis_of(decisions: Sequence[ApplicationDecision], *, as_of: datetime) -> Mapping[UUID, Basis]:
     """Return the basis of decisions by application; one that is in no stage has none."""
     handed_in = select(Review.id).where(
         Review.application_id == Application.id,
@@ -56,7 +56,7 @@ def basis_of(decisions: Sequence[ApplicationDecision], *, now: datetime) -> Mapp
         .where(Application.id.in_([each.application_id for each in decisions]))
     )
     final = [each.application_id for each in decisions if each.outcome is not Outcome.ADVANCE]
-    comments = shared_comments(final, before=now)
+    comments = shared_comments(final, before=as_of)
     return {
         id: Basis(reviews=reviews, wanted=wanted, open_tie=open_tie, comments=comments.get(id, {}))
         for id, reviews, wanted, open_tie in db.session.execute(statement)

@@ -111,12 +111,12 @@ def uphold(conflict: ConflictOfInterest, *, actor: Actor, now: datetime) -> bool
     for review in queries.reviews_of(conflict.person_id, conflict.application_id):
         if review.state is not ReviewState.VOID:
             reviews.take_away(review, reason=TIED, actor=actor, now=now)
-    had_part = take_back_part(conflict.application, conflict.person_id, actor=actor, now=now)
+    had_part = revoke_contributions(conflict.application, conflict.person_id, actor=actor, now=now)
     record(ReviewAction.CONFLICT_UPHELD, conflict, actor=actor, now=now)
     return had_part
 
 
-def take_back_part(
+def revoke_contributions(
     application: Application, person_id: UUID, *, actor: Actor, now: datetime
 ) -> bool:
     """Take back what somebody of the team did about an application that is still assessed."""

@@ -228,9 +228,8 @@ def look_up(request: FigureRequest, *, now: datetime) -> None:
     if closure := closure_figure(company_record):
         if request.state in queries.UNANSWERED:
             waive(request, reason=closure.source, actor=PORTAL, now=now)
-        if not was_in_business(request, company_record) and not register_lookups.has_later_request(
-            request
-        ):
+        is_newest = not register_lookups.has_later_request(request)
+        if is_newest and not was_in_business(request, company_record):
             request.fate = CompanyFate.CLOSED
             return
     save_register_values(request, company_record, now=now)

@@ -93,14 +93,14 @@ def close(application: Application, *, actor: Actor, now: datetime) -> None:
 def report(
     application: Application, reopening: Reopening, revision: ApplicationRevision, *, now: datetime
 ) -> None:
-    """Tell of a correction who requested it and who reviewed; open reviews get the new revision."""
+    """Notify the requester and reviewers of a correction, and point open reviews at it."""
     waiting = update(Review).where(
         Review.application_id == application.id, Review.state == ReviewState.ASSIGNED
     )
     db.session.execute(waiting.values(revision_id=revision.id))
     handed_in = Review.application_id == application.id, Review.state == ReviewState.SUBMITTED
     active = Reviewer.person.has(state=PersonState.ACTIVE)
-    mail.queue(*map(review_letters.corrected, changeable_reviews(*handed_in, active)))
+    mail.queue(*map(review_letters.correction_notice, changeable_reviews(*handed_in, active)))
     asked_by = db.session.get(Person, reopening.opened_by_id)
     if asked_by is not None and still_assesses(asked_by, application, now=now):
         mail.queue(letters.correction_notice(application, asked_by))

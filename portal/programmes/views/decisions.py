@@ -152,9 +152,8 @@ def approve_decision(decision: ApplicationDecision, form: ApproveForm) -> Respon
         return redirect_to_decision(decision.application)
     form.edited_version.data = decision.version  # what is on the screen now
     may = DECISION.offers("approve", decision, actor=current_actor())
-    basis = basis_of([decision], now=decision.approved_at or request_time()).get(
-        decision.application_id
-    )
+    as_of = decision.approved_at or request_time()
+    basis = basis_of([decision], as_of=as_of).get(decision.application_id)
     return form.page("programmes/decisions/approve.html", decision=decision, basis=basis, may=may)
 
 

@@ -46,7 +46,7 @@ def decide_together(stage: CallStage, form: DecideTogetherForm) -> ResponseRetur
 def approve_together(drafted: DraftedDecisions, form: ApproveTogetherForm) -> ResponseReturnValue:
     """Read what others prepared, letter by letter, and agree to many at once."""
     if not form.accepted:
-        basis = basis_of(drafted.decisions, now=request_time())
+        basis = basis_of(drafted.decisions, as_of=request_time())
         return form.page("programmes/decisions/approve_together.html", drafted=drafted, basis=basis)
     seen = form.seen_versions()
     number = service.approve_together(seen, actor=current_actor(), now=request_time())

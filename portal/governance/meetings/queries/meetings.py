@@ -13,6 +13,7 @@ from sqlalchemy.orm import joinedload
 from portal.core.errors import present
 from portal.extensions import db
 from portal.governance.meetings.audit_actions import MeetingAction
+from portal.governance.meetings.rules import NOT_HELD_YET
 from portal.models import (
     Actor,
     AgendaItem,
@@ -135,7 +136,7 @@ def next_meeting(of: Body, *, actor: Actor, now: datetime) -> BodyMeeting | None
     ahead = BodyMeeting.visible_to(actor).where(
         BodyMeeting.body_id == of.id,
         BodyMeeting.starts_at > now - timedelta(days=1),
-        BodyMeeting.state.in_((BodyMeetingState.PLANNED, BodyMeetingState.CALLED)),
+        BodyMeeting.state.in_(NOT_HELD_YET),
     )
     return db.session.scalar(ahead.order_by(BodyMeeting.starts_at, BodyMeeting.id).limit(1))
 

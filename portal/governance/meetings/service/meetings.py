@@ -16,6 +16,7 @@ from portal.governance.meetings.audit_actions import MeetingAction
 from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries.members import count_electorate
 from portal.governance.meetings.queries.minutes import latest_minutes
+from portal.governance.meetings.rules import NOT_HELD_YET
 from portal.governance.meetings.service.corrected_seats import align_attendance
 from portal.governance.meetings.service.letters import (
     announce_change,
@@ -200,7 +201,7 @@ def lock_open(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> None:
 
 def why_not_editable(meeting: BodyMeeting, *, now: datetime) -> Sentence | None:
     """Say that a meeting has begun or is cancelled, if so."""
-    open_states = {BodyMeetingState.PLANNED, BodyMeetingState.CALLED}
+    open_states = set(NOT_HELD_YET)
     if meeting.called_elsewhere:
         open_states.add(BodyMeetingState.HELD)
     has_begun = meeting.called_at and meeting.starts_at <= now

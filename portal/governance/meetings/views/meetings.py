@@ -15,17 +15,16 @@ from portal.governance.meetings.forms.meetings import (
     EnterMeetingForm,
     PlanMeetingForm,
 )
-from portal.governance.meetings.panels import of_meeting
+from portal.governance.meetings.panels import of_coming_meeting
 from portal.governance.meetings.queries import approval
 from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries import members as member_queries
 from portal.governance.meetings.queries import written_procedures as written_queries
 from portal.governance.meetings.service import meetings as service
 from portal.governance.meetings.workflow import MEETING
-from portal.models import Body, BodyMeeting, BodyMeetingState
+from portal.models import Body, BodyMeeting
 from portal.web.access import allows, current_actor, request_time, sees
 
-AHEAD = (BodyMeetingState.PLANNED, BodyMeetingState.CALLED)
 ENTERED = lazy_gettext("The meeting is entered. Say who came, then write the minutes.")
 
 
@@ -106,7 +105,7 @@ def meeting(meeting: BodyMeeting) -> ResponseReturnValue:
         moves={move.name for move in MEETING.open_to(meeting, actor=actor)},
         begun=meeting.starts_at <= now, missed=rules.is_missed(meeting, now=now),
         joins=rules.is_joined_now(meeting, now=now),
-        panels=of_meeting(meeting, actor=actor, now=now) if meeting.state in AHEAD else (),
+        panels=of_coming_meeting(meeting, actor=actor, now=now),
         **member_queries.attendance_summary(meeting, actor=actor, now=now),
     )  # fmt: skip
 

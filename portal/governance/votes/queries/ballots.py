@@ -1,9 +1,8 @@
 """Votes, and what was chosen in them."""
 
 from collections.abc import Mapping, Sequence
-from datetime import datetime, time, timedelta
+from datetime import datetime, timedelta
 from uuid import UUID
-from zoneinfo import ZoneInfo
 
 from sqlalchemy import Select, exists, func, or_, select, true
 from sqlalchemy.orm import joinedload, selectinload
@@ -11,6 +10,7 @@ from sqlalchemy.orm import joinedload, selectinload
 from portal.core.errors import present
 from portal.extensions import db
 from portal.governance.bodies.queries.seats import not_over
+from portal.governance.bodies.rules import first_moment
 from portal.governance.votes.audit_actions import BallotAction
 from portal.models import (
     Actor,
@@ -52,8 +52,7 @@ def latest_ballots(*, actor: Actor) -> Sequence[Ballot]:
 
 def secret_ballots(meeting: BodyMeeting, *, actor: Actor) -> Sequence[Ballot]:
     """Return the secret votes that are open at some time on the day of a meeting."""
-    day = day_of(meeting.starts_at, zone())
-    begins = datetime.combine(day, time.min, ZoneInfo(zone()))
+    begins = first_moment(day_of(meeting.starts_at, zone()), zone=zone())
     rows = Ballot.visible_to(actor).where(
         Ballot.body_id == meeting.body_id,
         Ballot.secret,
