@@ -38,6 +38,7 @@ from portal.models import (
     AnySelect,
     Application,
     Cohort,
+    CohortState,
     CompanyFate,
     Figure,
     FigureMoment,
@@ -116,16 +117,19 @@ def select_comparable_requests(scope: Scope, company: FromClause, *, until: date
 
     A figure that adds up would count twice where two cohorts ask about the same months: once the
     company has started in another cohort, only the requests of that one after its start count.
+    A cancelled cohort asks no more, so it takes nothing over.
     """
     requests = select_requests(scope, company).where(FigureRequest.as_of <= until)
     if isinstance(scope, Cohort):
         return requests
+    is_cancelled = Participation.cohort.has(Cohort.state == CohortState.CANCELLED)
     last_start = (
         select(Start.participation_id)
         .where(
             Start.organisation_id == FigureRequest.organisation_id,
             Start.moment == FigureMoment.START,
-            Start.participation_id.in_(select_participations(scope)),
+            ~is_withdrawn(Start),
+            Start.participation_id.in_(select_participations(scope).where(~is_cancelled)),
             tuple_(Start.as_of, Start.id) < tuple_(FigureRequest.as_of, FigureRequest.id),
         )
         .order_by(Start.as_of.desc(), Start.id.desc())

@@ -29,6 +29,7 @@ from portal.models import (
     Participation,
     Programme,
 )
+from portal.models.programmes.cohorts import never_began
 
 Scope = Cohort | Programme
 Merged, Kept, KeptRequest = aliased(Organisation), aliased(Participation), aliased(FigureRequest)
@@ -57,8 +58,12 @@ def is_participation_in(scope: Scope) -> ColumnElement[bool]:
 
 
 def select_participations(scope: Scope) -> Select[UUID]:
-    """Select the participations in a cohort or a programme whose figures count."""
-    return select(Participation.id).where(is_participation_in(scope), ~is_second_place())
+    """Select the participations in a cohort or a programme whose figures count.
+
+    A programme leaves out a place that never began: its start would hide the company's real one.
+    """
+    places = select(Participation.id).where(is_participation_in(scope), ~is_second_place())
+    return places if isinstance(scope, Cohort) else places.where(~never_began())
 
 
 def select_applications(scope: Scope) -> Select[UUID]:

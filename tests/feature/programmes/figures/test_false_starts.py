@@ -1,0 +1,97 @@
+"""A second place in a programme that came to nothing hides no figure of the real one."""
+
+from datetime import date
+
+import pytest
+
+from portal.core import clock
+from portal.models import CohortState, ParticipationState
+from tests.feature.programmes.figures.request_steps import newest_link
+
+
+@pytest.fixture
+def answer(browser, session, later, run_jobs):
+    def tell(day, *, jobs, grants):
+        later(*day)
+        run_jobs()
+        browser.sign_out()
+        figures = {"figure_employees": str(jobs), "figure_grants_raised": str(grants)}
+        browser.fill("figures.answer", figures, token=newest_link(session))
+
+    return tell
+
+
+@pytest.fixture
+def join(make, team, cohort, company, founder, later, run_jobs):
+    def start(starts_on, ends_on, state):
+        later(starts_on.year, starts_on.month, starts_on.day)
+        other = make.Cohort(
+            programme=cohort.programme, manager=team, state=CohortState.RUNNING,
+            starts_on=starts_on, ends_on=ends_on, held=1,
+        )  # fmt: skip
+        place = make.Participation(
+            cohort=other, organisation=company, state=state, responsible=founder,
+            joined_on=starts_on,
+        )  # fmt: skip
+        run_jobs()
+        return place
+
+    return start
+
+
+@pytest.fixture
+def portfolio(browser, team, cohort):
+    def read():
+        browser.sign_in(team, now=clock.now())
+        page = browser.get("programmes.programme_figures", id=cohort.programme_id)
+        return " ".join(page.main.text.split())
+
+    return read
+
+
+@pytest.fixture
+def second_place(browser, team, place, answer, join):
+    answer((2026, 3, 2), jobs=2, grants=0)
+    answer((2026, 8, 31), jobs=5, grants=100_000)
+    place.state, place.left_on = ParticipationState.GRADUATED, date(2026, 8, 31)
+    second = join(date(2027, 3, 1), date(2027, 8, 1), ParticipationState.ONBOARDING)
+    browser.sign_in(team, now=clock.now())
+    return second
+
+
+def test_a_company_that_came_a_cohort_later_counts_from_that_start(
+    browser, team, join, answer, portfolio
+):
+    first = join(date(2026, 3, 2), date(2026, 8, 1), ParticipationState.ONBOARDING)
+    browser.sign_in(team, now=clock.now())
+    browser.fill("programmes.end_participation", {"reason": "In the autumn."}, id=first.id)
+    join(date(2026, 9, 1), date(2027, 2, 1), ParticipationState.ACTIVE)
+    answer((2026, 9, 1), jobs=2, grants=0)
+    answer((2027, 2, 1), jobs=9, grants=0)
+    assert "2 → 9 jobs" in portfolio()
+
+
+def test_a_graduate_keeps_its_result(browser, later, second_place, portfolio):
+    browser.fill("programmes.end_participation", {"reason": "No time."}, id=second_place.id)
+    later(2027, 5, 1)
+    assert "2 → 5 jobs" in portfolio()
+
+
+@pytest.mark.parametrize("how", ["left", "postponed", "cancelled"])
+def test_what_a_graduate_raises_later_is_added(
+    browser, session, second_place, answer, portfolio, how
+):
+    id = second_place.cohort_id
+    if how == "left":
+        browser.fill("programmes.end_participation", {"reason": "No time."}, id=second_place.id)
+    elif how == "postponed":
+        days = {"starts_on": "2028-10-01", "ends_on": "2029-03-01"}
+        browser.fill("programmes.edit_cohort", days, id=id)
+    else:
+        second_place.state = ParticipationState.ACTIVE
+        session.commit()
+        answers = {"reason": "No money.", f"company_{second_place.id.hex}": "finishes"}
+        browser.fill("programmes.end_cohort", answers, id=id, move="cancel")
+    answer((2027, 8, 31), jobs=8, grants=500_000)
+    answer((2028, 8, 31), jobs=12, grants=900_000)
+    assert "1,500,000" in portfolio()
