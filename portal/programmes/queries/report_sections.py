@@ -260,6 +260,15 @@ def is_planned_anew() -> ColumnElement[bool]:
     return and_(Milestone.state == MilestoneState.DROPPED, again)
 
 
+def never_comes_due(today: date) -> ColumnElement[bool]:
+    """Return what is true of a milestone that its company left before, or that is dropped ahead."""
+    has_left = and_(Participation.left_on.is_not(None), Participation.left_on < Milestone.due_on)
+    return or_(
+        and_(has_left, Milestone.state != MilestoneState.ACHIEVED),
+        and_(Milestone.due_on > today, Milestone.state == MilestoneState.DROPPED),
+    )
+
+
 def milestones(programme: Programme, period: Period) -> ReportSection:
     """Return the milestones whose day was in the period; those still to come stand apart."""
     all_milestones = db.session.execute(
@@ -270,8 +279,9 @@ def milestones(programme: Programme, period: Period) -> ReportSection:
         .join(Milestone.participation)
         .join(Participation.organisation)
         .join(Participation.cohort)
-        .where(Cohort.programme_id == programme.id)
-        .where(Milestone.due_on.between(period.from_on, period.to_on), ~is_planned_anew())
+        .where(Cohort.programme_id == programme.id, *has_begun())
+        .where(Milestone.due_on.between(period.from_on, period.to_on))
+        .where(~is_planned_anew(), ~never_comes_due(period.today))
         .order_by(Milestone.due_on, Milestone.id)
     ).all()  # fmt: skip
     due: list[Any] = []
