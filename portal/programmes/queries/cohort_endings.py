@@ -170,14 +170,17 @@ def promised_applications(cohort: Cohort) -> Sequence[ResultRow]:
 
 
 def open_calls(cohort: Cohort) -> Sequence[ResultRow]:
-    """Return the calls that are not over, and whether applications to each have no answer."""
+    """Return the calls that are not over, and whether applications to each have no answer.
+
+    A decided call has such an application again when its offer was taken back.
+    """
     undecided = exists().where(Application.call_id == Call.id, Application.state.in_(UNDECIDED))
     statement = (
         select(
             Call.id, Call.state, Call.title_en, Call.title_nb, Call.closes_at, Call.zone,
             undecided.label("undecided"),
         )
-        .where(Call.cohort_id == cohort.id, Call.state.in_(GOING_ON))
+        .where(Call.cohort_id == cohort.id, Call.state.in_(GOING_ON) | undecided)
         .order_by(Call.closes_at, Call.id)
     )  # fmt: skip
     return db.session.execute(statement).all()

@@ -42,7 +42,7 @@ def agenda(stage: CallStage, *, actor: Actor) -> Sequence[AgendaItem]:
     statement = (
         in_stage(stage, actor=actor)
         .outerjoin(ApplicationDecision, is_pending_decision(actor))
-        .where(Application.stage_id == stage.id, Application.state != ApplicationState.WITHDRAWN)
+        .where(Application.stage_id == stage.id, Application.state == ApplicationState.IN_REVIEW)
         .with_only_columns(
             Application.id, Application.applicant_name, Application.reference,
             StageResult.score, StageResult.reviews, StageResult.spread, StageResult.agreed,

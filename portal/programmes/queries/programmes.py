@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, func, or_, select
+from sqlalchemy import ColumnElement, Row, exists, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, joinedload, raiseload
 
 from portal.core.errors import present
@@ -17,6 +17,7 @@ from portal.models import (
     Agreement,
     AnySelect,
     Application,
+    AuditEvent,
     Call,
     CallState,
     Cohort,
@@ -32,6 +33,7 @@ from portal.models import (
 )
 from portal.platform.auth.roles import in_force
 from portal.platform.language import by_name
+from portal.programmes.audit_actions import ProgrammeAction
 
 
 def programme(id: UUID, *, actor: Actor) -> Programme:
@@ -86,9 +88,16 @@ def cohorts_of(programme: Programme, *, actor: Actor) -> Sequence[Cohort]:
 
 def next_cohort(cohort: Cohort, *, actor: Actor) -> Row[UUID, UUID | None] | None:
     """Return the cohort that follows another one of its programme, with its call, if any."""
+    archived_as_cancelled = exists().where(
+        AuditEvent.subject_type == Call.__tablename__,
+        AuditEvent.subject_id == Call.id,
+        AuditEvent.action == ProgrammeAction.CALL_ARCHIVED.value,
+        AuditEvent.before == CallState.CANCELLED.value,
+    )
+    cancelled = (Call.state == CallState.CANCELLED) | archived_as_cancelled
     statement = (
         Cohort.visible_to(actor)
-        .outerjoin(Call, (Call.cohort_id == Cohort.id) & (Call.state != CallState.CANCELLED))
+        .outerjoin(Call, (Call.cohort_id == Cohort.id) & ~cancelled)
         .where(
             Cohort.programme_id == cohort.programme_id,
             Cohort.starts_on > cohort.starts_on,

@@ -32,3 +32,15 @@ def test_the_button_does_not_lead_to_a_call_that_was_cancelled(browser, make, te
     browser.sign_in(team)
     button = browser.get("programmes.manage_call", id=old.id).find("a", string="Next year’s call")
     assert button["href"].endswith(str(live.id))
+
+
+def test_a_cancelled_call_does_not_look_decided_once_it_is_archived(browser, make, team):
+    old, year = make.Call(closed=True), timedelta(days=365)
+    starts_on, ends_on = old.cohort.starts_on + year, old.cohort.ends_on + year
+    cohort = make.Cohort(programme=old.programme, starts_on=starts_on, ends_on=ends_on)
+    dead = make.Call(cohort=cohort, state="cancelled", published_at=old.published_at)
+    browser.sign_in(team)
+    browser.send("programmes.archive_call", id=dead.id)
+    button = browser.get("programmes.manage_call", id=old.id).find("a", string="Next year’s call")
+    assert str(cohort.id) in button["href"]
+    assert "This call is over." in browser.get("programmes.call", slug=dead.slug).text

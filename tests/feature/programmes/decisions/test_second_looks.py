@@ -220,3 +220,18 @@ def test_the_desk_goes_by_a_stage_s_day_that_is_later_than_the_call_s(
     at(days(60))
     browser.sign_in(team)
     assert "Nothing is overdue" in words(browser.get("site.desk"))
+
+
+def test_ending_a_cohort_names_an_applicant_of_a_decided_call_and_asks_why(
+    browser, call, waiting, team
+):
+    browser.sign_in(team)
+    browser.send("programmes.decide_call", id=call.id)
+    browser.fill("programmes.promote", id=waiting.id)
+    browser.fill("programmes.take_back_offer", {"reason": "Wrong."}, id=waiting.id)
+    ending = {"id": call.cohort_id, "move": "cancel"}
+    page = words(browser.get("programmes.end_cohort", **ending))
+    assert "Applications without an answer end with it." in page
+    assert "it is cancelled" not in page
+    browser.fill("programmes.end_cohort", {"reason": "No money."}, **ending)
+    assert (waiting.state, waiting.closed_reason) == (S.UNSUCCESSFUL, "No money.")

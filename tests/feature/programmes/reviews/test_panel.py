@@ -2,6 +2,7 @@
 
 import pytest
 
+from portal.models import ApplicationState
 from portal.programmes.queries import panel
 from portal.programmes.queries import reviews as review_queries
 from tests.support.spreadsheets import read_csv, read_xlsx
@@ -118,3 +119,12 @@ def test_a_line_without_ones_own_company_says_so(browser, make, team, read):
     page = browser.get("programmes.stage", id=read.stage.id, places=1)
     assert "may lie too low" in page.text
     assert "Alfa" not in page.main.text
+
+
+def test_an_application_that_has_its_answer_is_not_on_the_agenda(browser, session, team, read):
+    read("Alfa", 90.0, 80.0)
+    read("Beta", 90.0, 20.0)[0].application.state = ApplicationState.UNSUCCESSFUL
+    session.commit()
+    browser.sign_in(team)
+    page = browser.get("programmes.panel_agenda", id=read.stage.id)
+    assert [h.text.split(" ·")[0].strip() for h in page.select("main h3")] == ["Alfa"]
