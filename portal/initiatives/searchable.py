@@ -7,7 +7,7 @@ from sqlalchemy import select
 
 from portal.core.wording import N_
 from portal.extensions import db
-from portal.models import CatalogueItem, Initiative
+from portal.models import CatalogueItem, Initiative, InitiativeState
 from portal.search import Document, Source, declare
 from portal.search.texts import in_both_languages
 
@@ -23,10 +23,12 @@ def initiative_documents(ids: Sequence[UUID]) -> Iterator[Document]:
     rows = select(
         Initiative.id, Initiative.slug, Initiative.name_en, Initiative.name_nb,
         Initiative.summary_en, Initiative.summary_nb, Initiative.text_en, Initiative.text_nb,
+        Initiative.state,
     )  # fmt: skip
     for row in db.session.execute(rows.where(Initiative.id.in_(ids))):
-        address = f"/initiatives/{row.slug}"
-        yield from in_both_languages(row, address, title="name", texts=("summary", "text"))
+        address, texts = f"/initiatives/{row.slug}", ("summary", "text")
+        ended = row.state.label if row.state is InitiativeState.ENDED else ""
+        yield from in_both_languages(row, address, title="name", texts=texts, ended=ended)
 
 
 def item_documents(ids: Sequence[UUID]) -> Iterator[Document]:

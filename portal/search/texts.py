@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from portal.platform.language import LANGUAGES
+from portal.platform.language import LANGUAGES, in_language, translate
 from portal.search.sources import Document
 from portal.web.markdown import render
 
@@ -26,19 +26,22 @@ def title_in(language: str, row: object, field: str, *, paragraphs: Sequence[str
 
 
 def in_both_languages(
-    row: Any, address: str, *, title: str, texts: Sequence[str], more: str = ""
+    row: Any, address: str, *, title: str, texts: Sequence[str], more: str = "", ended: str = ""
 ) -> Iterator[Document]:
     """Make a document of each language in which a row has a title or a text.
 
-    `title` and `texts` name columns without their language; `more` is the same in both.
+    `title` and `texts` name columns without their language; `more` is the same in both. `ended`
+    is the word that says so after the title of what is no more.
     """
     for language in LANGUAGES[:2]:
         paragraphs = [plain(getattr(row, f"{text}_{language}")) for text in texts]
         if named := title_in(language, row, title, paragraphs=paragraphs):
+            with in_language(language):
+                mark = f" ({translate(ended)})" if ended else ""
             yield Document(
                 subject_id=row.id,
                 language=language,
-                title=named,
+                title=named + mark,
                 text=join_texts(*paragraphs, more),
                 address=address,
             )

@@ -19,9 +19,13 @@ def init_app() -> None:
 
 def documents(ids: Sequence[UUID]) -> Iterator[Document]:
     """Make documents of what the pages of bodies tell, in both languages."""
-    rows = select(Body.id, Body.slug, Body.name_en, Body.name_nb, Body.mandate_en, Body.mandate_nb)
+    rows = select(
+        Body.id, Body.slug, Body.name_en, Body.name_nb, Body.mandate_en, Body.mandate_nb,
+        Body.dissolved_on,
+    )  # fmt: skip
     for row in db.session.execute(rows.where(Body.id.in_(ids))):
-        yield from in_both_languages(row, f"/boards/{row.slug}", title="name", texts=("mandate",))
+        address, ended = f"/boards/{row.slug}", N_("Dissolved") if row.dissolved_on else ""
+        yield from in_both_languages(row, address, title="name", texts=("mandate",), ended=ended)
 
 
 BODIES = Source(

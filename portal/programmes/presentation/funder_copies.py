@@ -48,6 +48,16 @@ IN_TOTALS = "participation_state"
 WIDTHS: Mapping[str, float] = {
     "company": 1.5, "cohort": 1, "aid_kind": 1, "legal_basis": 1, "purpose": 2, "budget_line": 1,
 }  # fmt: skip
+#: What the code book says of the columns whose heading leaves a question open.
+MEANINGS: Mapping[str, str] = {
+    "joined_on": N_("When the company began in this cohort. It has a line for each of its places."),
+    "left_on": N_("When its place ended; empty if it still took part when the report was made."),
+    "granted_on": N_("The day from which the aid counts towards the company’s ceiling."),
+    "euro": N_("At the rate of the grant. A sum below zero takes aid back."),
+    "kroner": N_("Empty where the aid was valued in another currency."),
+    "budget": N_("In kroner, for the whole year; empty for a year outside the period."),
+    "spent": N_("In kroner, paid in the period; empty where nothing was entered."),
+}
 #: Stands in the name of a file.
 DRAFT = N_("draft")
 
@@ -113,14 +123,22 @@ def write_workbook(
             first.append([translate(SECTIONS[section.key]), name_number(number), *cells])
             book.append([name_number(number), explain_number(number)])
     first += [[translate(N_("Method and gaps")), gap] for gap in describe_gaps(report)]
-    sheets: dict[str, Sequence[Sequence[object]]] = {
-        translate(SECTIONS[section.key])[:31]: [headings(section), *list_rows(section)]
-        for section in map(for_funder, sections)
-        if section.key in FOR_FUNDERS
-    }
+    sheets: dict[str, Sequence[Sequence[object]]] = {}
+    for section in (for_funder(each) for each in sections if each.key in FOR_FUNDERS):
+        sheets[translate(SECTIONS[section.key])[:31]] = [headings(section), *list_rows(section)]
+        book += explain_columns(section)
     if changes := disclosed_changes(report):
         sheets[translate(N_("Changes in the last report"))] = rows_of_changes(report, changes)
     return first, sheets | {translate(N_("Code book")): book}
+
+
+def explain_columns(section: ReportSection) -> list[list[str]]:
+    """Return the lines of the code book about a list, each named by its sheet and heading."""
+    return [
+        [f"{translate(SECTIONS[section.key])}: {heading}", translate(MEANINGS[column])]
+        for column, heading in zip(section.columns, headings(section), strict=True)
+        if column in MEANINGS
+    ]
 
 
 def rows_about(report: FunderReport) -> Sequence[Sequence[object]]:

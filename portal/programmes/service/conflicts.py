@@ -1,5 +1,6 @@
 """Conflicts of interest: declared before a review, and judged by staff."""
 
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
@@ -72,6 +73,16 @@ def save_new_ties(person_id: UUID, *, now: datetime) -> None:
             if tie.kind and (review := by_pair.get((tie.application_id, tie.reviewer_id))):
                 assignment.save_ties([tie], now=now)
                 review.independent_since = None
+
+
+def reopen_cleared(organisation_ids: Collection[UUID], *, actor: Actor, now: datetime) -> None:
+    """Let staff judge again where a reviewer names an applicant that they were cleared for."""
+    theirs = Reviewer.person_id == actor.id, Application.organisation_id.in_(organisation_ids)
+    tie, source = ConflictDetails(kind=ConflictKind.OTHER), ConflictSource.REVIEWER
+    for review in queries.changeable_reviews(*theirs):
+        if queries.conflict_between(actor.id, review.application_id):
+            review.independent_since = None
+            declare_conflict(review.application, actor.id, tie, source=source, actor=actor, now=now)
 
 
 def declare_conflict(

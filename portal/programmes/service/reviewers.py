@@ -122,21 +122,24 @@ def accept(reviewer: Reviewer, commitment: Commitment, *, actor: Actor, now: dat
     reviewer.confidential_since = reviewer.confidential_since or now
     tags = select(Tag).where(Tag.id.in_(commitment.trades))
     reviewer.trades = list(db.session.scalars(tags))
-    name_ties(commitment.ties, actor=actor)
+    conflicts.reopen_cleared(name_ties(commitment.ties, actor=actor), actor=actor, now=now)
     conflicts.save_new_ties(actor.id, now=now)
     record(ReviewAction.ACCEPTED, reviewer, actor=actor, now=now)
 
 
-def name_ties(names: Sequence[str], *, actor: Actor) -> None:
-    """Replace a reviewer's declared ties, linking known organisations by name."""
-    for tie in db.session.scalars(ReviewerTie.visible_to(actor)):
+def name_ties(names: Sequence[str], *, actor: Actor) -> set[UUID]:
+    """Replace a reviewer's declared ties; return the known organisations that are new in them."""
+    earlier = db.session.scalars(ReviewerTie.visible_to(actor)).all()
+    for tie in earlier:
         db.session.delete(tie)
+    named = set()
     for name in names:
         organisation = find_organisation(name)
-        row = ReviewerTie(
-            person_id=actor.id, name=name, organisation_id=organisation and organisation.id
-        )
-        db.session.add(row)
+        id = organisation.id if organisation else None
+        db.session.add(ReviewerTie(person_id=actor.id, name=name, organisation_id=id))
+        if id:
+            named.add(id)
+    return named - {tie.organisation_id for tie in earlier}
 
 
 def decline(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:

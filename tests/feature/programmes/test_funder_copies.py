@@ -184,10 +184,10 @@ def test_the_workbook_is_read_back_whole(app, browser, session, make, programme,
     assert {name: book[name] for name in LISTS} == LISTS
     head, *meanings = book["Code book"]
     assert head == ["What", "What it means"]
-    assert [name for name, _meaning in meanings] == [row[1] for row in told]
+    assert [name for name, _meaning in meanings[: len(told)]] == [row[1] for row in told]
     assert dict(meanings).items() >= {
         ("Hours that one side confirmed", "Held, and confirmed by one side or none."),
-        ("Spent", "Paid in the period."),
+        ("Aid to companies: Euro", "At the rate of the grant. A sum below zero takes aid back."),
         ("Jobs", "Companies whose figure is known both times, from them or from a public register;"
                  " one that closed counts as 0."),
     }  # fmt: skip

@@ -69,7 +69,7 @@ def rights(body: Body, *, actor: Actor | None) -> dict[str, object]:
         "office": policy.office(actor),
         "appoints": policy.appoints(actor, body),
         "writes": policy.writes(actor, body),
-        "may_join": policy.asks(actor, body),
+        "may_join": policy.asks(actor, body) and actor.is_of_member,
         "requests": requests,
         "hands_on": policy.hands_on,
         "reads_names": policy.reads_names(actor),

@@ -152,3 +152,24 @@ def test_who_has_a_seat_from_a_later_day_does_not_join_as_well(browser, make, me
     assert not browser.get("governance.join_body", slug="export").select("main form")
     page = browser.send("governance.join_body", slug="export", expect=422)
     assert "Kari Nes has a seat here in that time already." in page.main.text
+
+
+def test_who_is_of_no_member_is_not_offered_to_join(browser, make):
+    make.Body(slug="open", joining=BodyJoining.OPEN, audience=GovernanceAudience.EVERYBODY, **GROUP)
+    browser.sign_in(make.colleague(make.Organisation()))
+    assert not browser.get("governance.body", slug="open").select("main [action$=join]")
+
+
+def test_who_belongs_to_two_organisations_reads_for_which_they_join(browser, make, member):
+    make.Body(slug="export", joining=BodyJoining.OPEN, **GROUP)
+    make.Affiliation(person=member, organisation=make.Organisation())
+    browser.sign_in(member)
+    assert browser.get("governance.body", slug="export").select("main a[href$=join]")
+    assert "You sit there for Nordlys." in browser.get("governance.join_body", slug="export").text
+
+
+def test_the_search_says_that_a_group_is_dissolved(office, make):
+    make.Body(slug="export", name_en="Lanterns", kind="working_group")
+    office.send("governance.dissolve_body", slug="export")
+    [found] = office.get("search.results", q="lanterns").select("main a[href^='/boards/']")
+    assert found.text.strip() == "Lanterns (Dissolved)"

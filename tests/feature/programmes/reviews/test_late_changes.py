@@ -58,6 +58,21 @@ def test_a_tie_that_is_named_later_goes_to_the_team(browser, session, team, read
     assert case.review.state == "void"
 
 
+def test_a_tie_that_is_named_after_another_was_cleared_is_judged_once_more(
+    browser, session, team, read, case
+):
+    reader, ties = case.review.reviewer.person, {"ties": "Alfa Marine", "confidential": "y"}
+    browser.sign_in(reader)
+    browser.fill("programmes.ties", {"kind": "business", "note": "Met once"}, id=case.review.id)
+    conflict = session.scalars(select(ConflictOfInterest)).one()
+    for state in ("open", "cleared"):
+        browser.sign_in(team)
+        browser.send("programmes.clear_conflict", id=conflict.id)
+        browser.sign_in(reader)
+        browser.fill("programmes.accept_reviewing", ties, id=case.review.reviewer_id)
+        assert conflict.state == state
+
+
 def test_nobody_may_read_for_their_own_company(browser, session, make, team, read, case):
     boss = make.colleague(case.application.organisation, name="Kari Nes")
     reviewer = make.Reviewer(stage=read.stage, person=boss)
