@@ -28,6 +28,7 @@ from portal.events.forms.fields import (
 )
 from portal.events.forms.registrations import count_letters, name_aided
 from portal.events.queries import delegates as queries
+from portal.events.queries.delegates import is_given_up
 from portal.events.queries.eligibility import withheld_tickets
 from portal.events.queries.registrations import Colleague, colleagues
 from portal.events.queries.tickets import tickets_of
@@ -99,7 +100,8 @@ class SubstituteForm(Form):
         """Offer the colleagues of whoever gives the place away."""
         form = cls()
         of = delegate.organisation_id
-        others = colleagues(of, delegate.event, now=request_time()) if of else ()
+        vacant = delegate.id if is_given_up(delegate) else None  # who left may have come back
+        others = colleagues(of, delegate.event, besides=vacant, now=request_time()) if of else ()
         form.who.choices = colleague_choices(others)
         form.colleagues = {str(each.id): each for each in others}
         return form

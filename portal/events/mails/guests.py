@@ -9,6 +9,7 @@ from portal.events.mails.letters import (
     about_event,
     name_contact,
     own_link,
+    reader,
     to_delegate,
 )
 from portal.events.mails.registrations import OTHERWISE, WHERE
@@ -63,3 +64,19 @@ def registered_already(delegate: Delegate) -> Letter:
     )
     values = about(delegate, contact=name_contact(delegate.event))
     return replace(to_delegate(delegate, words, values=values), urgent=True)
+
+
+def place_left_behind(delegate: Delegate) -> Letter:
+    """Tell somebody that their address is still on a place of the organisation that they left."""
+    values = about(delegate, contact=name_contact(delegate.event))
+    text = N_(
+        "Your address still stands on a place that stayed with the organisation that you have left."
+        " Write to %(contact)s. Once that place is passed on or withdrawn, you can register."
+    )
+    return Letter(
+        **reader(delegate),
+        subject=Sentence(N_("You cannot register for “%(event)s” yet"), values),
+        paragraphs=(Sentence(text, values),),
+        why=SOMEBODY,
+        urgent=True,
+    )

@@ -136,6 +136,6 @@ def summary(registration: Registration, coordinator: Person) -> Letter:
         **mail.to(coordinator),
         subject=Sentence(SUMMARY if organisation else SUMMARY_ALONE, values),
         paragraphs=tuple(lines),
-        button=(OPEN, mail.link("/events/registrations")),
+        button=(OPEN, mail.link(f"/events/registrations/{registration.id}")),
         why=COORDINATES,
     )

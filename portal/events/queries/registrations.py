@@ -78,12 +78,16 @@ def own_delegates(
     return page(query, Order(Event.starts_at, Delegate.id, descending=past), mark)
 
 
-def colleagues(organisation_id: UUID, event: Event, *, now: datetime) -> Sequence[Colleague]:
+def colleagues(
+    organisation_id: UUID, event: Event, *, besides: UUID | None = None, now: datetime
+) -> Sequence[Colleague]:
     """Return who belongs to an organisation now, and is not registered for an event yet.
 
-    With what its representatives may see of them.
+    With what its representatives may see of them. `besides` is a place that does not count.
     """
-    comes = exists().where(Delegate.event_id == event.id, Delegate.state.in_(ACTIVE_STATES))
+    comes = exists().where(
+        Delegate.event_id == event.id, Delegate.state.in_(ACTIVE_STATES), Delegate.id != besides
+    )
     query = (
         select(
             Person.id,

@@ -12,7 +12,7 @@ from portal.core.errors import Refused
 from portal.events import rules
 from portal.events.audit_actions import DelegateAction
 from portal.events.mails import guests as letters
-from portal.events.queries.delegates import find_registered
+from portal.events.queries.delegates import find_registered, is_given_up
 from portal.events.service import registrations
 from portal.events.service.registrations import NOT_FOR_ALL, Attendee, Booking
 from portal.extensions import db
@@ -33,7 +33,8 @@ def send_link(event: Event, guest: Attendee, *, language: str, now: datetime) ->
     registrations.check_ticket(event, guest.ticket_id, "ticket_id", any_ticket=False)
     if registered := find_registered(event.id, guest.address):
         audit.record(DelegateAction.LINK_SENT, registered, actor=PORTAL, now=now)
-        mail.queue(letters.registered_already(registered))
+        write = letters.place_left_behind if is_given_up(registered) else letters.registered_already
+        mail.queue(write(registered))
         return
     pending = UnconfirmedRegistration(
         event=event,

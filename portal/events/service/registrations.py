@@ -16,7 +16,12 @@ from portal.core.wording import N_, Bilingual, Sentence
 from portal.events import policy, rules
 from portal.events.audit_actions import DelegateAction
 from portal.events.mails import registrations as letters
-from portal.events.queries.delegates import owners_of, registered_addresses
+from portal.events.queries.delegates import (
+    find_registered,
+    is_given_up,
+    owners_of,
+    registered_addresses,
+)
 from portal.events.queries.eligibility import active_by_ticket, outside_tiers, withheld_tickets
 from portal.events.service import capacity, place_aid
 from portal.events.service.delegate_history import add_history_row
@@ -59,6 +64,10 @@ NO_NAME = Sentence(N_("Write the name."))
 NOT_A_NAME = Sentence(N_("Write a name, without a web address."))
 NO_ADDRESS = Sentence(N_("Write the e-mail address."))
 TWICE = Sentence(N_("This e-mail address is here twice. Everybody has their own."))
+LEFT_BEHIND = Sentence(
+    N_("This address still stands on a vacant place of an organisation that its owner has left."
+       " That organisation or the events team has to pass the place on or withdraw it first.")
+)  # fmt: skip
 REGISTERED = Sentence(N_("Somebody with this e-mail address is registered for this event already."))
 
 
@@ -281,7 +290,7 @@ def check_people(
     registered = registered_addresses(event.id, addresses, owners)
     for number, attendee in enumerate(booking.people):
         check_name(attendee.name, field=f"people-{number}-name")
-        check_address(number, addresses, registered)
+        check_address(number, addresses, registered, event=event)
         check_ticket(event, attendee.ticket_id, f"people-{number}-ticket_id", any_ticket=any_ticket)
     require_one_each(addresses, owners)
 
@@ -294,7 +303,9 @@ def check_name(name: str, *, field: str) -> None:
         raise Mistake(field, NOT_A_NAME)
 
 
-def check_address(number: int, addresses: Sequence[str], registered: Collection[str]) -> None:
+def check_address(
+    number: int, addresses: Sequence[str], registered: Collection[str], *, event: Event
+) -> None:
     """Require an address that nobody else in the form has, and nobody who is registered."""
     address, field = addresses[number], f"people-{number}-email"
     if "@" not in address:
@@ -302,7 +313,8 @@ def check_address(number: int, addresses: Sequence[str], registered: Collection[
     if address in addresses[:number]:
         raise Mistake(field, TWICE)
     if address in registered:
-        raise Mistake(field, REGISTERED)
+        place = find_registered(event.id, address)
+        raise Mistake(field, LEFT_BEHIND if place and is_given_up(place) else REGISTERED)
 
 
 def require_one_each(addresses: Sequence[str], owners: Mapping[str, Person]) -> None:

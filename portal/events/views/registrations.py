@@ -88,7 +88,9 @@ def registration(registration: Registration) -> ResponseReturnValue:
 def registrations() -> ResponseReturnValue:
     """List the places of one's organisation, or of oneself."""
     actor, mark = current_actor(), request.args.get("mark")
-    organisation_id = actor.acting.organisation_id if actor.acting else None
+    by_id = {str(each.organisation_id): each for each in actor.standings}
+    standing = by_id.get(request.args.get("for", ""), actor.acting)
+    organisation_id = standing.organisation_id if standing else None
     binds = actor.represents(organisation_id)
     whole, past = binds and request.args.get("whose") != "own", "past" in request.args
     whose = organisation_id if whole else None
@@ -99,5 +101,5 @@ def registrations() -> ResponseReturnValue:
         vacant=vacant_among(page.rows) if whole and not past else (),
         whole=whole,
         past=past,
-        binds=binds,
+        of=standing if binds else None,
     )

@@ -1,0 +1,61 @@
+"""Somebody who belongs to two organisations, at once or one after the other."""
+
+from types import SimpleNamespace
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import Affiliation, OutgoingMail, Registration
+
+
+@pytest.fixture
+def left(browser, session, make):
+    """Return Kari, who has left the company that booked a place for her."""
+    firm = make.Organisation()
+    boss, kari = make.colleague(firm), make.colleague(firm, "member", name="Kari Nes")
+    ticket = make.ticket(make.Event(open_to_all=True), 9)
+    place = make.delegate(
+        ticket, organisation=firm, name=kari.name, email=kari.email, person=kari, registered_by=boss
+    )
+    role = session.scalar(select(Affiliation).filter_by(person_id=kari.id))
+    browser.sign_in(boss)
+    browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)
+    return SimpleNamespace(firm=firm, kari=kari, ticket=ticket, place=place)
+
+
+def test_at_a_new_employer_she_reads_what_stands_in_the_way(browser, make, left):
+    make.Affiliation(person=left.kari, organisation=make.Organisation(), role="member")
+    browser.sign_in(left.kari)
+    ticket = {"people-0-ticket_id": str(left.ticket.id)}
+    page = browser.fill("events.register", ticket, slug=left.ticket.event.slug, expect=422)
+    assert "still stands on a vacant place" in page.text
+
+
+def test_as_a_guest_she_is_not_told_that_she_is_registered(browser, session, left):
+    browser.sign_out()
+    who = {"name": "Kari", "email": left.kari.email}
+    browser.fill("events.register_guest", who, slug=left.ticket.event.slug, expect=200)
+    letter = session.scalars(select(OutgoingMail).order_by(OutgoingMail.id.desc())).first()
+    assert (letter.recipient, letter.subject[:23]) == (left.kari.email, "You cannot register for")
+
+
+def test_back_in_the_company_she_can_be_given_her_place(browser, make, left):
+    make.Affiliation(person=left.kari, organisation=left.firm, role="member")
+    browser.fill("events.substitute", {"who": str(left.kari.id)}, id=left.place.id)
+    assert left.place.person_id == left.kari.id
+
+
+def test_the_letter_and_the_list_are_of_the_company_that_was_registered(browser, session, make):
+    first, second = (make.Organisation(display_name=name) for name in ("Alfa", "Beta"))
+    boss, ticket = make.colleague(first), make.ticket(make.Event(), 9)
+    make.Affiliation(person=boss, organisation=second)
+    browser.sign_in(boss)
+    anna = {"name": "Anna", "email": "anna@beta.example", "ticket_id": str(ticket.id)}
+    typed = {f"people-0-{name}": value for name, value in anna.items()}
+    browser.fill("events.register", typed, slug=ticket.event.slug, **{"for": second.id})
+    id = session.scalar(select(Registration.id))
+    assert str(id) in session.scalar(select(OutgoingMail.text).filter_by(recipient=boss.email))
+    page = browser.get("events.registration", id=id)
+    for label in ("All your registrations", "Only yourself", "Everybody from Beta"):
+        page = browser.open("GET", page.find("a", string=label)["href"])
+    assert "Anna" in page.main.text
