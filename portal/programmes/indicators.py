@@ -1,11 +1,14 @@
 """The label's indicator of activities: all that the cluster offered its members in a year."""
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, and_, exists, func, or_, select
 
 from portal.core.wording import N_, Bilingual
 from portal.extensions import db
 from portal.models import (
+    Attendance,
+    Cohort,
     CohortSession,
+    CohortState,
     Event,
     EventState,
     HelpRequest,
@@ -15,6 +18,13 @@ from portal.models import (
     SessionState,
 )
 from portal.platform.indicators import AsOf, Calculation, ListedRow, Reading, register
+
+
+def was_held() -> ColumnElement[bool]:
+    """Return what is true of a past session; in a cancelled cohort, only if somebody came."""
+    came = exists().where(Attendance.session_id == CohortSession.id, Attendance.came)
+    ran = Cohort.state != CohortState.CANCELLED
+    return and_(CohortSession.cancelled_at.is_(None), or_(CohortSession.cohort.has(ran), came))
 
 
 def activities(at: AsOf) -> Reading:
@@ -27,7 +37,7 @@ def activities(at: AsOf) -> Reading:
     ).all()
     counts = {
         N_("Sessions of programmes"): select(func.count(CohortSession.id)).where(
-            CohortSession.cancelled_at.is_(None),
+            was_held(),
             CohortSession.starts_at > since,
             CohortSession.starts_at <= at.now,
         ),

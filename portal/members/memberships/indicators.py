@@ -21,6 +21,8 @@ from portal.models import (
     JoiningState,
     Membership,
     MembershipApplication,
+    Offer,
+    OfferState,
     Organisation,
     OrganisationKind,
     Participation,
@@ -58,6 +60,17 @@ def is_outlasted() -> Exists:
     )
 
 
+def select_signers(at: AsOf) -> Select[UUID]:
+    """Select the companies in a cohort that signed its agreement, there or with their offer."""
+    by_offer = select(Offer.application_id).where(
+        Offer.state == OfferState.ACCEPTED, Offer.answered_at <= at.now
+    )
+    return select(Participation.organisation_id).where(
+        or_(Participation.signed_at <= at.now, Participation.application_id.in_(by_offer)),
+        or_(Participation.left_on.is_(None), Participation.left_on > at.today),
+    )
+
+
 def agreements(at: AsOf) -> Sequence[tuple[str, Select[UUID | None] | CompoundSelect[UUID]]]:
     """Return the proofs that a member committed itself, and select who has each.
 
@@ -80,17 +93,13 @@ def agreements(at: AsOf) -> Sequence[tuple[str, Select[UUID | None] | CompoundSe
             lasts,
         )
     )
-    signed = select(Participation.organisation_id).where(
-        Participation.signed_at <= at.now,
-        or_(Participation.left_on.is_(None), Participation.left_on > at.today),
-    )
     on_paper = select(Membership.organisation_id).where(Membership.agreement_on <= at.today, lasts)
     stays = or_(InitiativePartner.left_on.is_(None), InitiativePartner.left_on > at.today)
     contract = (
         select(InitiativePartner.organisation_id)
         .join(InitiativeContract, InitiativeContract.partner_id == InitiativePartner.id)
         .where(InitiativeContract.starts_on <= at.today, InitiativeContract.ends_on >= at.today)
-        .where(stays)
+        .where(stays, InitiativePartner.initiative.has(Initiative.state != InitiativeState.DRAFT))
     )
     partner = (
         select(InitiativePartner.organisation_id)
@@ -101,7 +110,7 @@ def agreements(at: AsOf) -> Sequence[tuple[str, Select[UUID | None] | CompoundSe
             stays,
         )
     )
-    agreed = signed.union_all(on_paper, contract)
+    agreed = select_signers(at).union_all(on_paper, contract)
     return (TERMS, accepted), (AGREEMENT, agreed), (PROJECT, partner)
 
 

@@ -101,6 +101,7 @@ def next_cohort(cohort: Cohort, *, actor: Actor) -> Row[UUID, UUID | None] | Non
         .where(
             Cohort.programme_id == cohort.programme_id,
             Cohort.starts_on > cohort.starts_on,
+            Cohort.state != CohortState.CANCELLED,
             or_(Call.id.is_not(None), Cohort.state == CohortState.PLANNED),
         )
         .with_only_columns(Cohort.id, Call.id.label("call_id"))

@@ -18,6 +18,8 @@ from portal.models import (
     MeetingAttendance,
     Presence,
     WrittenAnswer,
+    WrittenProcedure,
+    WrittenState,
 )
 
 NOT_OVER = Sentence(N_("This seat has not ended. End it first."))
@@ -47,5 +49,8 @@ def was_used(seat: BodySeat) -> bool:
         MeetingAttendance.presence == Presence.PRESENT,
         MeetingAttendance.meeting.has(BodyMeeting.state != BodyMeetingState.CANCELLED),
     )
-    voted = exists().where(WrittenAnswer.seat_id == seat.id)
+    voted = exists().where(
+        WrittenAnswer.seat_id == seat.id,
+        WrittenAnswer.procedure.has(WrittenProcedure.state != WrittenState.CANCELLED),
+    )
     return bool(db.session.scalar(select(came | voted)))

@@ -80,3 +80,11 @@ def test_a_success_story_is_one_that_an_editor_ticked(read, make, browser, sessi
     browser.sign_in(make.staff("editor"))
     browser.fill("news.edit_details", {"success": "y"}, id=article.id)
     assert read("success_stories")[0] == 3
+
+
+def test_of_a_cancelled_cohort_only_sessions_count_that_somebody_came_to(make, read):
+    cohort = make.Cohort(state="cancelled")
+    held = make.CohortSession(cohort=cohort, starts_at=NOW - timedelta(days=12))
+    make.CohortSession(cohort=cohort, starts_at=NOW - timedelta(days=5))
+    make.Attendance(session_id=held.id, participation=make.Participation(cohort=cohort), came=True)
+    assert read("activities")[0] == 1

@@ -151,3 +151,22 @@ def test_who_did_not_renew_counts_in_no_value_though_no_last_day_is_entered(read
     assert read("committed_members") == (1, ["In grace"])
     assert read("business_share") == (100, ["Company"])
     assert read("members_by_size")[0] == 1
+
+
+def test_who_accepted_an_offer_has_signed_an_agreement(browser, make, member, read):
+    company = member("Nordlys")
+    founder = make.colleague(company, "representative")
+    offered = make.Application(organisation=company, lead_id=founder.id, sent=True, state="offered")
+    offered.call.cohort.held = 1
+    make.Offer(application=offered)
+    assert read("committed_members") == (0, [])
+    browser.sign_in(founder)
+    browser.fill("programmes.accept_offer", {"name": "Kari", "agrees": "y"}, id=offered.id)
+    assert read("committed_members") == (1, ["Nordlys"])
+
+
+def test_a_contract_in_a_draft_is_no_proof(make, member, read):
+    draft = make.Initiative(state="draft")
+    partner = make.InitiativePartner(initiative=draft, organisation=member("Nordlys"))
+    make.InitiativeContract(partner=partner)
+    assert read("committed_members") == (0, [])

@@ -58,3 +58,12 @@ def test_a_past_term_does_not_answer_who_asks_to_come_back(office, make, group):
     earlier = {"email": request.person.email} | term(-800, -200)
     office.fill("governance.appoint", earlier, slug=group.slug)
     assert request.state is waiting
+
+
+def test_an_answer_to_a_proposal_that_was_taken_back_keeps_no_wrong_seat(office, make):
+    seat = make.BodySeat()
+    proposal = make.WrittenProcedure(body=seat.body, state="cancelled", cancel_reason="Wrong.")
+    make.WrittenAnswer(seat=seat, procedure=proposal)
+    office.send("governance.end_seat", id=seat.id)
+    office.send("governance.strike_out_seat", id=seat.id)
+    assert seat.ends_at == seat.starts_at

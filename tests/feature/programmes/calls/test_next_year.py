@@ -44,3 +44,18 @@ def test_a_cancelled_call_does_not_look_decided_once_it_is_archived(browser, mak
     button = browser.get("programmes.manage_call", id=old.id).find("a", string="Next year’s call")
     assert str(cohort.id) in button["href"]
     assert "This call is over." in browser.get("programmes.call", slug=dead.slug).text
+
+
+def test_the_button_passes_over_a_cohort_that_was_cancelled(browser, make, team):
+    old = make.Call(closed=True)
+
+    def later(years, **values):
+        span = timedelta(days=365 * years)
+        days = {"starts_on": old.cohort.starts_on + span, "ends_on": old.cohort.ends_on + span}
+        return make.Cohort(programme=old.programme, **days, **values)
+
+    make.Call(cohort=later(1, state="cancelled"), closed=True)
+    planned = later(2)
+    browser.sign_in(team)
+    button = browser.get("programmes.manage_call", id=old.id).find("a", string="Next year’s call")
+    assert str(planned.id) in button["href"]
