@@ -264,7 +264,7 @@ def apply_membership(
     for each in plan.periods:
         tier = db.session.scalars(select(MembershipTier).filter_by(code=each.code)).one()
         span = {"from_on": each.from_on, "to_on": each.to_on}
-        if row:
+        if row and not memberships.has_lost_number(memberships.periods_of(row), each.from_on):
             memberships.renew(row, tier, **span, actor=actor, now=now)
         else:
             row = memberships.start_membership(organisation, tier, **span, actor=actor, now=now)

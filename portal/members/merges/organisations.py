@@ -191,9 +191,10 @@ def membership_ending(
 
 
 def lasts_until(membership: Membership, day: date) -> date:
-    """Return when a membership ends, as it stands on a day: one that has lapsed, on that day."""
+    """Return when a membership ends, as it stands on a day: a lapsed or empty one, on that day."""
     standing = status(membership, membership.periods, today=day, grace=cluster.grace())
-    return day if standing is MembershipStatus.LAPSED else membership.ends_on or date.max
+    is_void = standing is MembershipStatus.LAPSED or not membership.periods
+    return day if is_void else membership.ends_on or date.max
 
 
 def unite_partners(survivor: Organisation, duplicate: Organisation) -> None:

@@ -11,6 +11,7 @@ from portal.members.imports.reader.fields import INVOICE_FIELDS
 from portal.members.imports.reader.values import NOTHING
 from portal.members.imports.reader.vocabulary import comma_list
 from portal.members.memberships.rules.applications import first_period
+from portal.members.memberships.service.memberships import has_lost_number
 from portal.models import ImportVerdict, MembershipTier
 
 DAY = timedelta(days=1)
@@ -93,7 +94,10 @@ def stays_ended(plan: Plan, company: OrganisationRecord) -> bool:
     """Tell whether a row gives a former member a kind of membership, but no day of its own."""
     fields = plan.values.fields
     has_kind = bool(fields.get("tier") or plan.defaults.get("tier"))
-    is_former = bool(company.periods) and not company.is_member
+    live = [each for each in company.periods if each.live]
+    is_former = bool(company.periods) and (
+        not company.is_member or has_lost_number(live, plan.records.today)
+    )
     return is_former and has_kind and not fields.keys() & {"from_on", "last_on"}
 
 

@@ -57,10 +57,11 @@ def notified_changes(ids: Sequence[UUID], day: date) -> set[tuple[UUID, Membersh
 
 
 def has_membership_after(organisation_id: UUID, day: date) -> bool:
-    """Tell whether an organisation has a membership that has not ended by a day."""
+    """Tell whether an organisation has a membership that has begun and not ended by a day."""
     goes_on = exists().where(
         Membership.organisation_id == organisation_id,
         or_(Membership.ends_on.is_(None), Membership.ends_on > day),
+        Membership.periods.any(MembershipPeriod.from_on <= day),
     )
     return bool(db.session.scalar(select(goes_on)))
 

@@ -7,9 +7,10 @@ from sqlalchemy.orm import joinedload, selectinload
 from portal.core.errors import present
 from portal.extensions import db
 from portal.members.organisations.queries.organisations import (
-    LONGEST_LASTING,
     membership_of,
+    next_membership,
     own_organisation,
+    running_first,
 )
 from portal.models import (
     Actor,
@@ -33,11 +34,19 @@ def membership(slug: str, *, actor: Actor) -> Membership:
         Membership.visible_to(actor)
         .join(Organisation, Organisation.id == Membership.organisation_id)
         .where(Organisation.slug == slug, still)
-        .order_by(*LONGEST_LASTING)
+        .order_by(*running_first())
         .limit(1)
         .options(selectinload(Membership.periods), joinedload(Membership.organisation))
     )
     return present(db.session.scalar(rows))
+
+
+def membership_with_period(slug: str, period_id: UUID, *, actor: Actor) -> Membership:
+    """Find the membership that a period belongs to: the one that is shown, or the one after it."""
+    shown = membership(slug, actor=actor)
+    following = next_membership(shown)
+    is_its = following and any(period.id == period_id for period in following.periods)
+    return following if following and is_its else shown
 
 
 def last_membership(slug: str, *, actor: Actor) -> Membership:

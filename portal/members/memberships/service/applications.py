@@ -151,8 +151,8 @@ def open_application(organisation: Organisation) -> MembershipApplication | None
 
 def require_no_membership(organisation: Organisation, *, actor: Actor, now: datetime) -> None:
     """Refuse to apply for what an organisation has; who lapsed may apply."""
-    _membership, status = membership_status(organisation.id, actor=actor, now=now)
-    if status in COUNTS:
+    membership, status = membership_status(organisation.id, actor=actor, now=now)
+    if membership and membership.periods and status in COUNTS:
         raise Refused(MEMBER_ALREADY)
 
 

@@ -90,8 +90,11 @@ def start_membership(
         if came_back := reinstated_membership(earlier, from_on, now=now):
             if wrong := memberships.wrong_period(periods_of(came_back), from_on, to_on=to_on):
                 raise Mistake("from_on", wrong)
+            began = came_back.periods
+            action = (
+                MemberAction.MEMBERSHIP_REINSTATED if began else MemberAction.MEMBERSHIP_STARTED
+            )
             add_period(came_back, tier, (from_on, to_on))
-            action = MemberAction.MEMBERSHIP_REINSTATED
             record(action, came_back, tier=tier, actor=actor, now=now)
             return came_back
         db.session.flush()  # the old one is over before the new one begins
@@ -118,7 +121,7 @@ def earlier_membership(organisation: Organisation, from_on: date) -> Membership 
     rows = select(Membership).where(Membership.organisation_id == organisation.id)
     every = db.session.scalars(rows.execution_options(populate_existing=True)).all()
     for row in every:
-        if row.ends_on and row.ends_on > from_on:
+        if row.ends_on and row.ends_on > from_on and row.periods:
             raise Refused(Sentence(MEMBER_UNTIL, {"day": display.day_before(row.ends_on)}))
     return next((row for row in every if row.ends_on is None), None)
 
@@ -128,24 +131,33 @@ def reinstated_membership(
 ) -> Membership | None:
     """Return a lapsed membership that is taken up again; close one that lapsed too long ago.
 
-    Raises Refused for one that has not lapsed: it is renewed.
+    So is one whose only period was taken back. Raises Refused for any other: it is renewed.
     """
     periods, grace = periods_of(membership), cluster.grace()
+    if not periods:
+        return membership
     today = cluster.today(now=now)
     if (
         memberships.status(membership, periods, today=today, grace=grace)
         is not MembershipStatus.LAPSED
     ):
         raise Refused(MEMBER_ALREADY)
-    months = terms.terms().reinstatement_months
-    if not memberships.comes_back_too_late(periods, from_on, grace=grace, months=months):
+    if not has_lost_number(periods, from_on):
         return membership
-    if not memberships.comes_back_too_late(periods, today, grace=grace, months=months):
+    if not has_lost_number(periods, today):
         raise Mistake("from_on", NUMBER_AT_STAKE)
     membership.ends_on = max(period.to_on for period in periods) + grace
     membership.end_reason = EndReason.LAPSED
     record(MemberAction.MEMBERSHIP_ENDED, membership, actor=PORTAL, now=now)
     return None
+
+
+def has_lost_number(periods: Sequence[memberships.DayRange], day: date) -> bool:
+    """Tell whether a membership with these periods has lapsed too long before a day to go on."""
+    if any(period.from_on <= day <= period.to_on for period in periods):
+        return False  # most do, and need not read the terms
+    months = terms.terms().reinstatement_months
+    return memberships.comes_back_too_late(periods, day, grace=cluster.grace(), months=months)
 
 
 def periods_of(membership: Membership) -> Sequence[MembershipPeriod]:
@@ -176,8 +188,7 @@ def renew(
         raise Mistake("from_on", wrong)
     if membership.ends_on and to_on > membership.ends_on:
         raise Mistake("to_on", AFTER_END)
-    months = terms.terms().reinstatement_months
-    if memberships.comes_back_too_late(periods, from_on, grace=grace, months=months):
+    if has_lost_number(periods, from_on):
         raise Mistake("from_on", TOO_LATE)
     back = memberships.comes_back(periods, from_on, grace=grace)
     action = MemberAction.MEMBERSHIP_REINSTATED if back else MemberAction.MEMBERSHIP_RENEWED

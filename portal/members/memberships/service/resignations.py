@@ -63,7 +63,8 @@ def withdraw_notice(membership: Membership, *, actor: Actor, now: datetime) -> N
     over = is_over(membership, now=now)
     if not may_stay(membership, actor=actor, now=now):
         raise Refused(OVER if over else NO_NOTICE)
-    if over and organisations.membership_of(membership.organisation_id, actor=actor) != membership:
+    is_shown = organisations.membership_of(membership.organisation_id, actor=actor) == membership
+    if not is_shown or organisations.has_unended_membership(membership.organisation_id):
         raise Refused(MEMBER_ALREADY)
     was_told, was_excluded = knows_of_end(membership), membership.end_reason is EndReason.EXCLUDED
     membership.notice_given_on, membership.end_note = None, ""

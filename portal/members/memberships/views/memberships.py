@@ -107,11 +107,7 @@ def renew(membership: Membership, form: PeriodForm) -> ResponseReturnValue:
 
 
 @bp.post("/organisations/<slug>/membership/periods/<uuid:id>/take-back")
-@allows(
-    memberships_policy.changes_membership,
-    on=lambda slug, _id, *, actor: tiers_queries.membership(slug, actor=actor),
-    form=Form,
-)
+@allows(memberships_policy.changes_membership, on=tiers_queries.membership_with_period, form=Form)
 def take_back_period(membership: Membership, form: Form) -> ResponseReturnValue:
     """Take back a period that was entered by mistake."""
     period_id, slug = (request.view_args or {})["id"], membership.organisation.slug

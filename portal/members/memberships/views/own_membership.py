@@ -59,9 +59,21 @@ def membership(organisation: Organisation) -> ResponseReturnValue:
         membership=row,
         status=status,
         tier_request=tier_requests_queries.latest_request(row),
+        **following(row),
         **dates(row, status=status),
+        **kind(row, status=status),
         **permissions(row, organisation),
     )
+
+
+def following(row: Membership) -> dict[str, object]:
+    """Return the first period of the membership that follows, and which can be taken back."""
+    later = organisations.next_membership(row)
+    coming = later.periods if later else ()
+    return {
+        "next_period": next(iter(coming), None),
+        "next_entered": memberships.period_to_take_back(coming, now=request_time()),
+    }
 
 
 def dates(row: Membership, *, status: MembershipStatus | None) -> dict[str, object]:
@@ -70,21 +82,30 @@ def dates(row: Membership, *, status: MembershipStatus | None) -> dict[str, obje
     over = max((period.to_on for period in row.periods), default=today)
     lapses = memberships.lapses_on(row.periods, today=today, grace=cluster.grace())
     lapsed = status is MembershipStatus.LAPSED
-    current = periods.period_on(row.periods, today) or next(iter(row.periods), None)
     return {
         "today": today,
         "soon_over": over if today < over <= today + memberships.RENEWAL_NOTICE else None,
-        "current": current,
-        "price": current and period_prices.price_of(row, current, today=today),
         "since": min((period.from_on for period in row.periods), default=None),
-        "begins_on": periods.next_start(row.periods, today),
         "lapses_on": lapses,
         "was_suspended_lately": memberships.has_suspension_to_take_back(row, today=today),
         "entered": memberships.period_to_take_back(row.periods, now=request_time()),
         "back_until": lapsed and months_after(lapses, terms_queries.terms().reinstatement_months),
-        "promised": () if lapsed else benefits_on(row, today),
         "used": benefits.ledger(row, request.args.get("mark")),
         "exclusion": exclusions.waiting_exclusion(row, actor=current_actor()),
+    }
+
+
+def kind(row: Membership, *, status: MembershipStatus | None) -> dict[str, object]:
+    """Return a membership's period with its price and benefits: of today, or of its first day."""
+    today = cluster.today(now=request_time())
+    begins_on = periods.next_start(row.periods, today)
+    day = begins_on if begins_on and status is MembershipStatus.UPCOMING else today
+    current = periods.period_on(row.periods, day) or next(iter(row.periods), None)
+    return {
+        "begins_on": begins_on,
+        "current": current,
+        "price": current and period_prices.price_of(row, current, today=today),
+        "promised": () if status is MembershipStatus.LAPSED else benefits_on(row, day),
     }
 
 

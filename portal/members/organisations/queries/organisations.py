@@ -2,11 +2,13 @@
 
 from collections.abc import Sequence
 from datetime import date, datetime
+from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, case, func, select
 from sqlalchemy.orm import aliased, contains_eager, joinedload
 
+from portal.core import clock
 from portal.core.errors import Missing, present
 from portal.extensions import db
 from portal.members.organisations import policy
@@ -34,8 +36,6 @@ from portal.platform import cluster, tokens
 from portal.platform.organisations import MOST_PEOPLE
 
 FormerOrganisation = aliased(Organisation)
-#: Of an organisation's memberships, the first in this order is the one that is shown and changed.
-LONGEST_LASTING = func.coalesce(Membership.ends_on, date.max).desc(), Membership.number.desc()
 
 
 def organisation(slug: str, *, actor: Actor) -> Organisation:
@@ -187,12 +187,41 @@ def join_request(id: UUID, *, actor: Actor) -> JoinRequest:
     return present(db.session.scalar(rows))
 
 
+def running_first() -> Sequence[ColumnElement[Any]]:
+    """Order an organisation's memberships: the first is the one that is shown and changed.
+
+    That is the one that runs, else the one to come, else the last that had a period.
+    """
+    today, end = cluster.today(now=clock.now()), func.coalesce(Membership.ends_on, date.max)
+    begun, lasts = Membership.periods.any(MembershipPeriod.from_on <= today), end > today
+    order = begun & lasts, Membership.periods.any() | lasts, end, begun, Membership.number
+    return [each.desc() for each in order]
+
+
+def next_membership(membership: Membership) -> Membership | None:
+    """Return the membership that follows one that ends, if it is entered already."""
+    if membership.ends_on is None:
+        return None
+    rows = select(Membership).where(
+        Membership.organisation_id == membership.organisation_id,
+        Membership.periods.any(MembershipPeriod.from_on >= membership.ends_on),
+        func.coalesce(Membership.ends_on, date.max) > membership.ends_on,
+    )
+    return db.session.scalar(rows.order_by(Membership.number.desc()).limit(1))
+
+
+def has_unended_membership(organisation_id: UUID) -> bool:
+    """Tell whether an organisation has a membership without a last day; it cannot have two."""
+    unended = select(Membership).filter_by(organisation_id=organisation_id, ends_on=None)
+    return bool(db.session.scalar(select(unended.exists())))
+
+
 def membership_of(organisation_id: UUID, *, actor: Actor) -> Membership | None:
-    """Return an organisation's membership with its periods: the live one, else the last."""
+    """Return the membership of an organisation that its pages show, with its periods."""
     rows = (
         Membership.visible_to(actor)
         .where(Membership.organisation_id == organisation_id)
-        .order_by(*LONGEST_LASTING)
+        .order_by(*running_first())
         .limit(1)
         .options(joinedload(Membership.periods).joinedload(MembershipPeriod.tier))
     )

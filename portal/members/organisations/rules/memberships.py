@@ -49,8 +49,13 @@ COUNTS = (MembershipStatus.ACTIVE, MembershipStatus.GRACE)
 class DayRange(Protocol):
     """A range of days with an exclusive end."""
 
-    from_on: date
-    to_on: date
+    @property
+    def from_on(self) -> date:
+        """The first day."""
+
+    @property
+    def to_on(self) -> date:
+        """The first day after it."""
 
 
 def status(
