@@ -1,7 +1,7 @@
 """How a letter about a delegate is put together, for the delegate and for who registered them."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from portal.core import clock
 from portal.core.wording import N_, Bilingual, InZone, Money, Sentence
@@ -157,11 +157,13 @@ def to_holder(
     That it has ended they hear all the same: the letter strikes it from their calendar. A blocked
     account keeps its place, and hears only what its calendar has to follow.
     """
-    if delegate.state in ACTIVE_STATES and is_given_up(delegate):
+    has_left = is_given_up(delegate)
+    if has_left and delegate.state in ACTIVE_STATES:
         return []
     if is_blocked(delegate) and not words.with_entry:
         return []
-    return [to_delegate(delegate, words, values=values)]
+    letter = to_delegate(delegate, words, values=values)
+    return [replace(letter, button=None) if has_left else letter]  # its page is no longer theirs
 
 
 def is_held_by(delegate: Delegate, person: Person) -> bool:

@@ -203,7 +203,7 @@ def substitute(delegate: Delegate, new: Substitute, *, actor: Actor, now: dateti
     if holder == (name, email, new.phone, new.title) and not is_given_up(delegate):  # sent twice
         return
     if registered_addresses(delegate.event_id, [email], owners, besides=delegate.id):
-        raise Mistake("email", registrations.REGISTERED)
+        raise Mistake("email", registrations.why_taken(delegate.event_id, email))
     farewell = letters.replacement_letters(delegate) if email != delegate.email else []
     former_id, person = delegate.person_id, owners.get(email)
     delegate.replaced_name = delegate.name

@@ -313,8 +313,13 @@ def check_address(
     if address in addresses[:number]:
         raise Mistake(field, TWICE)
     if address in registered:
-        place = find_registered(event.id, address)
-        raise Mistake(field, LEFT_BEHIND if place and is_given_up(place) else REGISTERED)
+        raise Mistake(field, why_taken(event.id, address))
+
+
+def why_taken(event_id: UUID, address: str) -> Sentence:
+    """Say why an address that stands on a place cannot have another."""
+    place = find_registered(event_id, address)
+    return LEFT_BEHIND if place and is_given_up(place) else REGISTERED
 
 
 def require_one_each(addresses: Sequence[str], owners: Mapping[str, Person]) -> None:

@@ -267,7 +267,10 @@ def apply_membership(
         if row and not memberships.has_lost_number(memberships.periods_of(row), each.from_on):
             memberships.renew(row, tier, **span, actor=actor, now=now)
         else:
+            old = row
             row = memberships.start_membership(organisation, tier, **span, actor=actor, now=now)
+            if old:  # the plan names only what differs from these
+                row.billing_email, row.invoice_reference = old.billing_email, old.invoice_reference
     if row and plan.periods and not plan.ends_on:
         applications.close_fulfilled(row, actor=actor, now=now)
     if row and plan.invoices:

@@ -152,7 +152,7 @@ class ProposalForm(NewArticleForm):
 
     @classmethod
     def about(cls, *_subjects: object) -> Self:
-        """Offer the organisations that somebody belongs to, the one they act for first."""
+        """Offer the members that somebody belongs to, the one they act for first."""
         actor = current_actor()
         acting = actor.acting
         form = cls(
@@ -162,6 +162,7 @@ class ProposalForm(NewArticleForm):
         form.organisation_id.choices = [
             SelectChoice(str(each.organisation_id), each.organisation_name)
             for each in actor.standings
+            if each.member or form.is_submitted()  # the service says why, and the text is kept
         ]
         return form
 

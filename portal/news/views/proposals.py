@@ -34,7 +34,8 @@ def proposals() -> ResponseReturnValue:
 def propose(form: ProposalForm) -> ResponseReturnValue:
     """Propose news about an organisation of one's own."""
     if not form.accepted:
-        return form.page("news/proposals/make.html")
+        closed = None if current_actor().is_of_member else rules.NOT_A_MEMBER
+        return form.page("news/proposals/make.html", closed=closed)
     actor = current_actor()
     organisation = queries.own_organisation(UUID(form.organisation_id.data), actor=actor)
     text, language = form.text(), form.language.data

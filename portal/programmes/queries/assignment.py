@@ -300,6 +300,20 @@ def tie_between(reviewer: Reviewer, application: Application) -> DetectedTie | N
     return next((tie for tie in ties if (tie.application_id, tie.reviewer_id) == pair), None)
 
 
+def cleared_conflicts(
+    person_id: UUID, organisation_ids: Collection[UUID]
+) -> Sequence[ConflictOfInterest]:
+    """Return what staff cleared between somebody and some applicants that are still assessed."""
+    assessed = Application.state.in_((ApplicationState.SUBMITTED, ApplicationState.IN_REVIEW))
+    statement = (
+        select(ConflictOfInterest)
+        .filter_by(person_id=person_id, state=ConflictState.CLEARED)
+        .join(ConflictOfInterest.application)
+        .where(assessed, Application.organisation_id.in_(organisation_ids))
+    )
+    return db.session.scalars(statement.order_by(ConflictOfInterest.id)).all()
+
+
 def select_competitors(stage: CallStage) -> CompoundSelect[UUID]:
     """Select the reviewers of a stage whose own company applies to its call, or did."""
     gone = ApplicationState.WITHDRAWN, ApplicationState.LAPSED

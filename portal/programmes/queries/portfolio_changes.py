@@ -64,7 +64,7 @@ from portal.programmes.queries.portfolio_scope import (
 from portal.programmes.rules.portfolio import FigureAnswer, StartAndNow
 from portal.programmes.rules.register_figures import TURNOVER, accounts_year
 
-First, Last, Start = aliased(FigureRequest), aliased(FigureRequest), aliased(FigureRequest)
+First, Last, Start, Told = (aliased(FigureRequest) for _ in range(4))
 
 
 def select_companies(scope: Scope, *, actor: Actor) -> Subquery:
@@ -112,24 +112,32 @@ def newest(requests: Select[UUID]) -> ScalarSelect[UUID]:
     return backwards.limit(1).scalar_subquery()
 
 
+def came_to_nothing() -> ColumnElement[bool]:
+    """Return what is true of a place whose cohort was cancelled with no answer after its start."""
+    told = exists().where(
+        Told.participation_id == Participation.id,
+        Told.moment != FigureMoment.START,
+        Told.answered_at.is_not(None),
+    )
+    return and_(Participation.cohort.has(Cohort.state == CohortState.CANCELLED), ~told)
+
+
 def select_comparable_requests(scope: Scope, company: FromClause, *, until: date) -> Select[UUID]:
     """Select the requests to a company, up to a day, that count for the enclosing figure.
 
     A figure that adds up would count twice where two cohorts ask about the same months: once the
     company has started in another cohort, only the requests of that one after its start count.
-    A cancelled cohort asks no more, so it takes nothing over.
     """
     requests = select_requests(scope, company).where(FigureRequest.as_of <= until)
     if isinstance(scope, Cohort):
         return requests
-    is_cancelled = Participation.cohort.has(Cohort.state == CohortState.CANCELLED)
     last_start = (
         select(Start.participation_id)
         .where(
             Start.organisation_id == FigureRequest.organisation_id,
             Start.moment == FigureMoment.START,
             ~is_withdrawn(Start),
-            Start.participation_id.in_(select_participations(scope).where(~is_cancelled)),
+            Start.participation_id.in_(select_participations(scope).where(~came_to_nothing())),
             tuple_(Start.as_of, Start.id) < tuple_(FigureRequest.as_of, FigureRequest.id),
         )
         .order_by(Start.as_of.desc(), Start.id.desc())

@@ -98,6 +98,12 @@ def is_confirmed(session: MentorSession) -> bool:
     return None not in {session.mentor_confirmed_at, session.company_confirmed_at}
 
 
+def can_be_planned(session: MentorSession) -> bool:
+    """Tell whether what was agreed can still become milestones: the company is in its cohort."""
+    place = session.participation
+    return session.planned_at is None and place is not None and place.is_present
+
+
 def agreed_points(text: str) -> Sequence[str]:
     """Return what was agreed, a line each, without the marks that people put before a point."""
     lines = (line.strip().lstrip("-–•* ").strip() for line in text.splitlines())

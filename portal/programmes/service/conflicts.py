@@ -77,12 +77,11 @@ def save_new_ties(person_id: UUID, *, now: datetime) -> None:
 
 def reopen_cleared(organisation_ids: Collection[UUID], *, actor: Actor, now: datetime) -> None:
     """Let staff judge again where a reviewer names an applicant that they were cleared for."""
-    theirs = Reviewer.person_id == actor.id, Application.organisation_id.in_(organisation_ids)
-    tie, source = ConflictDetails(kind=ConflictKind.OTHER), ConflictSource.REVIEWER
-    for review in queries.changeable_reviews(*theirs):
-        if queries.conflict_between(actor.id, review.application_id):
+    for old in assignment_queries.cleared_conflicts(actor.id, organisation_ids):
+        tie, source = ConflictDetails(kind=old.kind, note=old.note), ConflictSource.REVIEWER
+        declare_conflict(old.application, actor.id, tie, source=source, actor=actor, now=now)
+        for review in queries.reviews_of(actor.id, old.application_id):
             review.independent_since = None
-            declare_conflict(review.application, actor.id, tie, source=source, actor=actor, now=now)
 
 
 def declare_conflict(

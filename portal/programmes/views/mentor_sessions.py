@@ -57,7 +57,7 @@ def session(session: MentorSession) -> ResponseReturnValue:
     begun = session.starts_at <= now
     moves = MENTOR_SESSION.open_to(session, actor=actor)
     agreed = rules.agreed_points(session.agreed)
-    plans = agreed and session.planned_at is None and policy.arranges(actor, session)
+    plans = agreed and rules.can_be_planned(session) and policy.arranges(actor, session)
     return render_template(
         "programmes/mentors/session.html",
         session=session,

@@ -59,3 +59,11 @@ def test_the_letter_and_the_list_are_of_the_company_that_was_registered(browser,
     for label in ("All your registrations", "Only yourself", "Everybody from Beta"):
         page = browser.open("GET", page.find("a", string=label)["href"])
     assert "Anna" in page.main.text
+
+
+def test_the_letter_about_its_end_has_no_button_to_a_place_that_is_not_hers(browser, session, left):
+    browser.send("events.withdraw", id=left.place.id)
+    letter = session.scalars(
+        select(OutgoingMail).filter_by(recipient=left.kari.email).order_by(OutgoingMail.id.desc())
+    ).first()
+    assert ("withdrawn" in letter.subject, "by-link" in letter.text) == (True, False)

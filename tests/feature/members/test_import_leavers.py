@@ -132,7 +132,10 @@ def test_a_list_says_that_it_takes_no_resignation_back(browser, bring, left_on):
 def test_who_lapsed_long_ago_comes_back_by_a_row_with_its_own_days(session, bring):
     bring(SPELL, ["Fjord", "gull", "2015-01-01", "2018-12-31", ""])
     bring(["Bedrift"], ["Fjord"], tier="gull", from_on="2019-01-01")
+    bring(["Bedrift", "Til"], ["Fjord", "2026-12-31"], tier="gull", from_on="2019-01-01")
     assert spells(session) == [([2015], None)]
+    session.scalars(select(Membership)).one().billing_email = "pay@fjord.example"
     for _time in range(2):
         bring(SPELL, ["Fjord", "gull", "2026-01-01", "2026-12-31", ""])
         assert sorted(years for years, _end in spells(session)) == [[2015], [2026]]
+    assert set(session.scalars(select(Membership.billing_email))) == {"pay@fjord.example"}

@@ -188,8 +188,12 @@ def test_who_may_see_and_change_a_proposal(another_browser, make, member, propos
 
 
 def test_only_members_propose(browser, make, session):
-    browser.sign_in(make.colleague(make.Organisation()))
-    page = browser.fill("news.propose", WORDS, expect=409)
+    company = make.Organisation()
+    browser.sign_in(make.colleague(company))
+    page = browser.get("news.propose")
+    assert ("Only members propose news" in page.text, page.select("main form")) == (True, [])
+    about = {"organisation_id": str(company.id), "language": "en"}
+    page = browser.send("news.propose", WORDS | about, expect=409)
     assert "Only members propose news" in page.text
     browser.sign_in(make.Person())
     browser.get("news.propose", expect=403)

@@ -95,9 +95,9 @@ def stays_ended(plan: Plan, company: OrganisationRecord) -> bool:
     fields = plan.values.fields
     has_kind = bool(fields.get("tier") or plan.defaults.get("tier"))
     live = [each for each in company.periods if each.live]
-    is_former = bool(company.periods) and (
-        not company.is_member or has_lost_number(live, plan.records.today)
-    )
+    if company.is_member and has_kind and "from_on" not in fields:
+        return has_lost_number(live, plan.records.today)
+    is_former = bool(company.periods) and not company.is_member
     return is_former and has_kind and not fields.keys() & {"from_on", "last_on"}
 
 
@@ -236,7 +236,7 @@ def add_periods(
     if all((each.code, each.from_on, each.to_on) in had for each in periods):
         return
     first, after = periods[0].from_on, periods[-1].to_on
-    live = (each for each in company.periods if each.live)
+    live = [each for each in company.periods if each.live]
     if under := next((each for each in live if first < each.to_on and each.from_on < after), None):
         here = {"first": under.from_on, "last": under.to_on - DAY}
         plan.add_error("from_on", Sentence(OVERLAPS, here))
@@ -244,10 +244,9 @@ def add_periods(
     plan.periods = periods
     earlier = (each for each in company.periods if each.live and each.from_on <= first)
     latest = max(earlier, key=lambda each: each.from_on, default=None)
-    keeps_tier = company.is_member and latest is not None and latest.code == tier.code
+    goes_on = company.is_member and not has_lost_number(live, first)
+    keeps_tier = goes_on and latest is not None and latest.code == tier.code
     plan.begins = "" if keeps_tier else tier.code
-    verdict, text = (
-        (ImportVerdict.CHANGED, GOES_ON) if company.is_member else (ImportVerdict.NEW, STARTS)
-    )
+    verdict, text = (ImportVerdict.CHANGED, GOES_ON) if goes_on else (ImportVerdict.NEW, STARTS)
     values = {"tier": Bilingual.of(tier, "name"), "first": first, "last": after - DAY}
     plan.add_step(verdict, text, organisation=company.name, **values)

@@ -13,7 +13,6 @@ from portal.members.memberships.queries import exclusions, terms
 from portal.members.memberships.rules import periods
 from portal.members.memberships.service.memberships import end_membership, lock_membership
 from portal.members.memberships.workflow import EXCLUSION
-from portal.members.organisations.queries.organisations import next_membership
 from portal.models import Actor, EndReason, Exclusion, ExclusionState, Membership
 from portal.platform import audit, cluster, mail
 from portal.platform.approvals import still_counts
@@ -87,8 +86,7 @@ def decide(exclusion: Exclusion, *, actor: Actor, now: datetime) -> bool:
     from_on = min(from_on, membership.ends_on or date.max)  # it lengthens no membership
     exclusion.from_on = from_on
     reason, note = EndReason.EXCLUDED, exclusion.reason
-    for each in filter(None, (membership, next_membership(membership))):
-        end_membership(each, from_on, reason=reason, note=note, actor=actor, now=now)
+    end_membership(membership, from_on, reason=reason, note=note, actor=actor, now=now)
     record(MembershipAction.EXCLUSION_DECIDED, exclusion, step=step, actor=actor, now=now)
     readers = exclusions.people_to_notify([membership.organisation_id], now=now)
     recipients = readers.get(membership.organisation_id, [])

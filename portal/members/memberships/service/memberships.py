@@ -16,6 +16,7 @@ from portal.members.accounts.rules import display
 from portal.members.audit_actions import MemberAction
 from portal.members.memberships.policy import changes_invoices
 from portal.members.memberships.queries import terms
+from portal.members.organisations.queries.organisations import next_membership
 from portal.members.organisations.rules import memberships
 from portal.members.organisations.rules.memberships import AFTER_END, OUTSIDE, SAME_TIER, TOO_LATE
 from portal.members.organisations.service import seats
@@ -50,6 +51,7 @@ NOT_LAST = Sentence(
 )
 #: Why staff end a membership by hand; exclusions have a page of their own, and lapses come by date.
 BY_HAND = (EndReason.RESIGNED, EndReason.MERGED, EndReason.DISSOLVED)
+NEXT_BEGINS = N_("A new membership follows on %(day)s. Choose that day at the latest.")
 NOT_SUSPENDED = Sentence(N_("This membership is not suspended."))
 
 Span = tuple[date, date]
@@ -215,7 +217,8 @@ def take_back_period(
     """
     require_membership_staff(actor=actor)
     lock_membership(membership, now=now)
-    last = memberships.period_to_take_back(periods_of(membership), now=now)
+    today = cluster.today(now=now)
+    last = memberships.period_to_take_back(periods_of(membership), today=today, now=now)
     if last is None or last.id != period_id:
         raise Refused(NOT_LAST)
     record(MemberAction.PERIOD_TAKEN_BACK, membership, tier=last.tier, actor=actor, now=now)
@@ -245,12 +248,21 @@ def end_membership(
     note: str = "",
     version: int | None = None,
 ) -> None:
-    """End a membership; `ends_on` is the first day without it. A notice given before is void."""
+    """End a membership; `ends_on` is the first day without it. A notice given before is void.
+
+    An organisation that is excluded or dissolved loses the membership that would follow, too.
+    """
     require_membership_staff(actor=actor)
     lock_membership(membership, now=now)
     if version is not None:  # a colleague may have ended it for another day
         ended = {"ends_on": membership.ends_on, "reason": membership.end_reason}
         require_version(membership, version, theirs=ended if membership.ends_on else {})
+    if following := next_membership(membership):
+        begins_on = following.periods[0].from_on
+        if ends_on > begins_on:
+            raise Mistake("ends_on", Sentence(NEXT_BEGINS, {"day": begins_on}))
+        if reason in (EndReason.EXCLUDED, EndReason.DISSOLVED):
+            end_membership(following, ends_on, reason=reason, note=note, actor=actor, now=now)
     membership.ends_on, membership.end_reason = ends_on, reason
     membership.end_note, membership.notice_given_on = note, None
     shown = "" if reason is EndReason.EXCLUDED else note  # all staff and colleagues read this line

@@ -63,9 +63,7 @@ def withdraw_notice(membership: Membership, *, actor: Actor, now: datetime) -> N
     over = is_over(membership, now=now)
     if not may_stay(membership, actor=actor, now=now):
         raise Refused(OVER if over else NO_NOTICE)
-    is_shown = organisations.membership_of(membership.organisation_id, actor=actor) == membership
-    if not is_shown or organisations.has_unended_membership(membership.organisation_id):
-        raise Refused(MEMBER_ALREADY)
+    make_way_for(membership, actor=actor, now=now)
     was_told, was_excluded = knows_of_end(membership), membership.end_reason is EndReason.EXCLUDED
     membership.notice_given_on, membership.end_note = None, ""
     membership.ends_on = membership.end_reason = None
@@ -75,6 +73,17 @@ def withdraw_notice(membership: Membership, *, actor: Actor, now: datetime) -> N
     if was_told or has_applied:
         write = partial(mails.notice_withdrawn, has_lapsed=has_lapsed(membership, now=now))
         notify(membership, partial(write, membership, who=actor), now=now)
+
+
+def make_way_for(membership: Membership, *, actor: Actor, now: datetime) -> None:
+    """Refuse to let a membership go on beside another; one without any period ends."""
+    id = membership.organisation_id
+    other = organisations.unended_membership(id)
+    if organisations.membership_of(id, actor=actor) != membership or (other and other.periods):
+        raise Refused(MEMBER_ALREADY)
+    if other:
+        other.ends_on, other.end_reason = cluster.today(now=now), EndReason.LAPSED
+        db.session.flush()  # only one is without an end at a time
 
 
 def has_lapsed(membership: Membership, *, now: datetime) -> bool:

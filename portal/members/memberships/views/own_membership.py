@@ -68,11 +68,13 @@ def membership(organisation: Organisation) -> ResponseReturnValue:
 
 def following(row: Membership) -> dict[str, object]:
     """Return the first period of the membership that follows, and which can be taken back."""
-    later = organisations.next_membership(row)
+    later, now = organisations.next_membership(row), request_time()
     coming = later.periods if later else ()
     return {
         "next_period": next(iter(coming), None),
-        "next_entered": memberships.period_to_take_back(coming, now=request_time()),
+        "next_entered": memberships.period_to_take_back(
+            coming, today=cluster.today(now=now), now=now
+        ),
     }
 
 
@@ -88,7 +90,7 @@ def dates(row: Membership, *, status: MembershipStatus | None) -> dict[str, obje
         "since": min((period.from_on for period in row.periods), default=None),
         "lapses_on": lapses,
         "was_suspended_lately": memberships.has_suspension_to_take_back(row, today=today),
-        "entered": memberships.period_to_take_back(row.periods, now=request_time()),
+        "entered": memberships.period_to_take_back(row.periods, today=today, now=request_time()),
         "back_until": lapsed and months_after(lapses, terms_queries.terms().reinstatement_months),
         "used": benefits.ledger(row, request.args.get("mark")),
         "exclusion": exclusions.waiting_exclusion(row, actor=current_actor()),

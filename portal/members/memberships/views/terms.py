@@ -18,6 +18,7 @@ from portal.members.memberships.service import immediate_changes, tier_changes
 from portal.members.memberships.service import terms as terms_service
 from portal.members.memberships.views.own_membership import redirect_to_membership
 from portal.models import Exclusion, ExclusionState, Membership
+from portal.platform import cluster
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.forms.form import Form
 
@@ -100,6 +101,7 @@ def exclusion(row: Exclusion) -> ResponseReturnValue:
     return render_template(
         "members/memberships/exclusion.html",
         row=row,
+        today=cluster.today(now=request_time()),
         waits=row.state is ExclusionState.PROPOSED,
         may_decide=memberships_policy.decides_exclusion(actor, row) and not another,
         may_drop=memberships_policy.decides_exclusion(actor, row),

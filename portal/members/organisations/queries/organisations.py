@@ -193,7 +193,8 @@ def running_first() -> Sequence[ColumnElement[Any]]:
     That is the one that runs, else the one to come, else the last that had a period.
     """
     today, end = cluster.today(now=clock.now()), func.coalesce(Membership.ends_on, date.max)
-    begun, lasts = Membership.periods.any(MembershipPeriod.from_on <= today), end > today
+    first = MembershipPeriod.from_on
+    begun, lasts = Membership.periods.any((first <= today) & (first <= end)), end > today
     order = begun & lasts, Membership.periods.any() | lasts, end, begun, Membership.number
     return [each.desc() for each in order]
 
@@ -210,10 +211,10 @@ def next_membership(membership: Membership) -> Membership | None:
     return db.session.scalar(rows.order_by(Membership.number.desc()).limit(1))
 
 
-def has_unended_membership(organisation_id: UUID) -> bool:
-    """Tell whether an organisation has a membership without a last day; it cannot have two."""
+def unended_membership(organisation_id: UUID) -> Membership | None:
+    """Return the membership of an organisation that has no last day; it cannot have two."""
     unended = select(Membership).filter_by(organisation_id=organisation_id, ends_on=None)
-    return bool(db.session.scalar(select(unended.exists())))
+    return db.session.scalar(unended)
 
 
 def membership_of(organisation_id: UUID, *, actor: Actor) -> Membership | None:

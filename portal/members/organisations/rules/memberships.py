@@ -120,16 +120,18 @@ def wrong_period(
 
 
 def period_to_take_back(
-    periods: Sequence[MembershipPeriod], *, now: datetime
+    periods: Sequence[MembershipPeriod], *, today: date, now: datetime
 ) -> MembershipPeriod | None:
     """Return the last period while it may be a mistake: later, others have built on it.
 
-    One that a change of kind split is mended by taking that change back.
+    Nobody has on a membership that is still to begin. One that a change of kind split is mended by
+    taking that change back.
     """
     last = max(periods, key=lambda period: period.from_on, default=None)
     if last is None or last.year_from_on != last.from_on:
         return None
-    return last if now - last.created_at < CORRECTED_WITHIN else None
+    has_begun = any(period.from_on <= today for period in periods)
+    return last if now - last.created_at < CORRECTED_WITHIN or not has_begun else None
 
 
 def has_suspension_to_take_back(membership: Membership, *, today: date) -> bool:

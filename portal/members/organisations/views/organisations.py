@@ -159,22 +159,28 @@ def organisation(organisation: Organisation) -> ResponseReturnValue:
     if to_itself := redirect_from_former(organisation, "members.organisation"):
         return to_itself
     actor, now, mark = current_actor(), request_time(), request.args.get("mark")
-    membership, status = organisations_queries.membership_status(
-        organisation.id, actor=actor, now=now
-    )
+    about = membership_facts(organisation, actor=actor, now=now)
     return render_template(
         "members/organisation.html",
         organisation=organisation,
-        membership=membership,
-        status=status,
+        **about,
         today=cluster.today(now=now),
         **organisation_permissions(organisation, actor=actor),
         timeline=organisation_timeline(organisation.id, mark, actor=actor, now=now),
-        beside=panels_beside(organisation, is_member=membership is not None, now=now),
+        beside=panels_beside(organisation, is_member=about["membership"] is not None, now=now),
         figures=company_figures.company_figures(organisation, actor=actor),
         **staff_tasks.people_to_name(organisation.id),
         talks=contact_notes.latest_notes(organisation, actor=actor),
     )
+
+
+def membership_facts(
+    organisation: Organisation, *, actor: Actor, now: datetime
+) -> dict[str, object]:
+    """Return an organisation's membership, how it stands, and the one that follows it."""
+    row, status = organisations_queries.membership_status(organisation.id, actor=actor, now=now)
+    following = row and organisations_queries.next_membership(row)
+    return {"membership": row, "status": status, "following": following}
 
 
 def organisation_permissions(organisation: Organisation, *, actor: Actor) -> dict[str, bool]:

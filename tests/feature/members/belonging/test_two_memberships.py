@@ -3,10 +3,11 @@
 from datetime import date
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import select, update
 
 from portal.members.memberships import jobs
-from portal.models import EndReason, Exclusion, Membership, OutgoingMail
+from portal.models import EndReason, Exclusion, Membership, MembershipPeriod, OutgoingMail
+from tests.factories import days
 from tests.feature.governance.merges import merge_organisations
 
 
@@ -71,9 +72,28 @@ def test_the_page_is_about_the_one_that_runs_and_names_the_next(browser, fjord, 
 
 def test_the_next_is_taken_back_and_then_the_notice(browser, session, fjord, gold, start_silver):
     start_silver("2027-01-01")
+    session.execute(update(MembershipPeriod).values(created_at=days(-90)))
+    assert "A new membership follows" in browser.get("members.organisation", slug=fjord.slug).text
     browser.press("members.membership", "Take it back", slug=fjord.slug)
     browser.press("members.membership", "Take the notice back", slug=fjord.slug)
     assert (session.scalars(select(Membership)).all(), gold.ends_on) == ([gold], None)
+
+
+def test_an_end_does_not_reach_into_the_next_and_a_dissolved_member_loses_both(
+    browser, session, fjord, gold, start_silver
+):
+    start_silver("2027-01-01")
+    ending = {"reason": "dissolved", "ends_on": "2027-07-01"}
+    page = browser.fill("members.end_membership", ending, slug=fjord.slug, expect=422)
+    assert "Choose that day at the latest." in page.text
+    browser.fill("members.end_membership", ending | {"ends_on": "2026-12-01"}, slug=fjord.slug)
+    assert session.scalars(select(Membership.ends_on)).all() == [date(2026, 12, 1)] * 2
+
+
+def test_an_empty_one_does_not_keep_a_notice_from_being_taken_back(browser, make, fjord, gold):
+    empty = make.Membership(organisation=fjord)
+    browser.press("members.membership", "Take the notice back", slug=fjord.slug)
+    assert (gold.ends_on, empty.ends_on) == (None, date(2026, 6, 10))
 
 
 def test_an_exclusion_ends_both_and_an_appeal_brings_back_the_one_that_ran(

@@ -95,3 +95,14 @@ def test_what_a_graduate_raises_later_is_added(
     answer((2027, 8, 31), jobs=8, grants=500_000)
     answer((2028, 8, 31), jobs=12, grants=900_000)
     assert "1,500,000" in portfolio()
+
+
+def test_what_was_told_in_a_cohort_stays_when_it_is_cancelled(
+    session, second_place, answer, portfolio
+):
+    second_place.state = ParticipationState.ACTIVE
+    answer((2027, 3, 2), jobs=5, grants=0)
+    answer((2027, 8, 1), jobs=6, grants=700_000)
+    second_place.cohort.state = CohortState.CANCELLED
+    session.commit()
+    assert "800,000" in portfolio()

@@ -70,7 +70,7 @@ def test_a_tie_that_is_named_after_another_was_cleared_is_judged_once_more(
         browser.send("programmes.clear_conflict", id=conflict.id)
         browser.sign_in(reader)
         browser.fill("programmes.accept_reviewing", ties, id=case.review.reviewer_id)
-        assert conflict.state == state
+        assert (conflict.state, conflict.note) == (state, "Met once")
 
 
 def test_nobody_may_read_for_their_own_company(browser, session, make, team, read, case):
