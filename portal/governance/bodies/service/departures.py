@@ -40,6 +40,8 @@ def end_with_affiliation(person_id: UUID, organisation_id: UUID, *, now: datetim
         mail.queue(*(mails.successor_wanted(seat, each) for seat in waiting for each in people))
     held = [seat for seat in ended if seat.starts_at <= now and seat.body.dissolved_on is None]
     mail.queue_to_notified(*map(mails.seat_ended_letter, held))
+    promised = [seat for seat in ended if seat.starts_at > now]
+    mail.queue_to_notified(*map(mails.seat_withdrawn_letter, promised))
 
 
 def end_with_account(person: Person, *, now: datetime) -> None:

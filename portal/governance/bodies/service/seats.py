@@ -30,6 +30,7 @@ from portal.governance.bodies.service.successions import (
     successor_of,
 )
 from portal.models import (
+    PORTAL,
     Actor,
     Affiliation,
     Body,
@@ -160,7 +161,11 @@ def answer_request(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
     request = requests.open_request(seat.body, seat.person)
     if request is None or is_past(seat, now=now):
         return
-    requests.answer(request, "accept", actor=actor, now=now)
+    if policy.answers(actor, request):
+        requests.answer(request, "accept", actor=actor, now=now)
+    else:  # an organisation named them, or the members elected them
+        requests.answer(request, "lapse", actor=PORTAL, now=now)
+        request.answered_by_id = None
     if request.rules_id and not seat.rules_id:
         seat.rules_id, seat.rules_accepted_at = request.rules_id, request.created_at
 
@@ -328,6 +333,7 @@ def hand_on(
     following = give_seat(seat.body, person, terms, actor=actor, now=now)
     for earlier in (*dropped_successors(seat, now=now), seat, *others):
         carry_over(earlier, following, now=now)
+    answer_request(following, actor=actor, now=now)
     announce(following, now=now)
     record(BodyAction.HANDED_ON, following, follows=(seat, *others), actor=actor, now=now)
     follow_principal(following, now=now)

@@ -8,7 +8,9 @@ from uuid import UUID
 from portal.core.errors import Clash, Mistake, NotAllowed, Refused, present
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.governance.bodies.rules import SeatPeriod, last_day_of_term, takes_room
+from portal.governance.bodies.audit_actions import BodyAction
+from portal.governance.bodies.queries.seats import open_seats
+from portal.governance.bodies.rules import SINGLE, SeatPeriod, last_day_of_term, takes_room
 from portal.governance.bodies.service import seats
 from portal.governance.bodies.service.bodies import require_present
 from portal.governance.meetings.service.resolutions import (
@@ -312,7 +314,7 @@ def give_seat(option: BallotOption, *, actor: Actor, now: datetime) -> bool:
 def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datetime) -> BodySeat:
     """Put somebody who was elected in a seat.
 
-    Whoever has one already keeps its role and deputies, and the new term follows.
+    Whoever has one already keeps its deputies and, unless another has taken it over, its role.
     """
     first, role = language.day_of(now, language.zone()), SeatRole.MEMBER
     stood_for, person = option.organisation, present(option.person)
@@ -326,11 +328,16 @@ def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datet
             if earlier.ends_at:
                 first = language.day_of(earlier.ends_at, language.zone())
         seats.vacate(earlier, SeatPeriod(first=first), actor=actor, now=now)
+    others = [each for each in open_seats(body, now=now) if each.person_id != person.id]
+    if role in SINGLE and any(each.role is role for each in others):
+        role = SeatRole.MEMBER
     last = last_day_of_term(body, first)
     terms = seats.SeatTerms(
         role=role, organisation_id=organisation_id, days=SeatPeriod(first=first, last=last)
     )
     seat = seats.give_seat(body, person, terms, actor=actor, now=now)
-    for earlier in current_seats:
+    for earlier in (*current_seats, *seats.seats_with_deputies(seat)):
         seats.carry_over(earlier, seat, now=now)
+    seats.answer_request(seat, actor=actor, now=now)
+    seats.record(BodyAction.APPOINTED, seat, follows=current_seats, actor=actor, now=now)
     return seat

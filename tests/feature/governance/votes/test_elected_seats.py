@@ -1,0 +1,98 @@
+"""An election gives a seat as the office would: after the right one, with all that follows."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import BallotState, BodyJoining, OutgoingMail, RequestState, SeatRole
+from tests.factories.base import days
+from tests.feature.governance.bodies.conftest import GROUP, seats
+from tests.feature.governance.votes.test_counting import certify
+
+
+@pytest.fixture
+def elect(browser, make):
+    def hold(body, *people):
+        member = make.voting_member(votes=1)
+        ballot = make.Ballot(
+            kind="election", seats=len(people), seats_body=body, state=BallotState.SCHEDULED
+        )
+        options = [make.BallotOption(ballot=ballot, answer="candidate", person=p) for p in people]
+        browser.sign_in(make.colleague(member))
+        chosen = {"chosen": [str(option.id) for option in options]}
+        browser.fill("governance.cast_vote", chosen, id=ballot.id, slug=member.slug)
+        ballot.opens_at, ballot.closes_at = days(-8), days(-1)
+        certify(browser, make, ballot)
+
+    return hold
+
+
+@pytest.fixture
+def appoint(browser, make):
+    def give(name, **terms):
+        person = make.Person(name=name)
+        browser.sign_in(make.staff("membership"))
+        browser.fill("governance.appoint", {"email": person.email, **terms}, slug="board")
+        return person
+
+    return give
+
+
+@pytest.fixture
+def board(make):
+    return make.Body(slug="board", term_months=24)
+
+
+def test_deputies_follow_their_own_member_into_the_new_term(session, board, appoint, elect):
+    people = [appoint(name, ends_on=str(days(30).date())) for name in ("Ada", "Bo")]
+    first_terms = seats(session)
+    elect(board, *people)
+    for seat in first_terms:
+        until = str(days(400).date())
+        appoint(f"For {seat.person.name}", deputy_of_id=str(seat.id), ends_on=until)
+    later = [seat for seat in seats(session) if seat.deputy_of and seat.ends_at > days(100)]
+    assert {
+        (seat.person.name, seat.deputy_of.person.name, seat.deputy_of in first_terms)
+        for seat in later
+    } == {("For Ada", "Ada", False), ("For Bo", "Bo", False)}
+
+
+def test_who_is_elected_just_after_their_term_keeps_the_deputy(session, make, board, elect):
+    old = make.BodySeat(body=board, ends_at=days(-0.5))
+    deputy = make.BodySeat(body=board, deputy_of=old).person
+    elect(board, old.person)
+    new = seats(session, person_id=old.person_id)[-1]
+    assert seats(session, person_id=deputy.id)[-1].deputy_of == new
+
+
+def test_a_chair_who_has_a_successor_is_elected_as_a_member(
+    browser, session, make, board, appoint, elect
+):
+    ada = appoint("Ada", role="chair", ends_on=str(days(30).date()))
+    browser.fill("governance.hand_on_seat", {"email": make.Person().email}, id=seats(session)[0].id)
+    elect(board, ada)
+    roles = [seat.role for seat in seats(session, person_id=ada.id)]
+    assert roles == [SeatRole.CHAIR, SeatRole.MEMBER]
+
+
+@pytest.mark.parametrize("way", ["election", "office", "organisation"])
+def test_who_gets_a_seat_asks_for_one_no_more(browser, make, elect, way):
+    group, firm = make.Body(joining=BodyJoining.REQUEST, **GROUP), make.Organisation()
+    request = make.SeatRequest(body=group, person=make.colleague(firm, "member"), organisation=firm)
+    left = {"ends_at": days(-1), "awaits_successor": True, "reason": "left"}
+    old = make.BodySeat(body=group, organisation=firm, **left)
+    if way == "election":
+        elect(group, request.person)
+    else:
+        browser.sign_in(make.staff("membership") if way == "office" else make.colleague(firm))
+        browser.fill("governance.hand_on_seat", {"email": request.person.email}, id=old.id)
+    assert request.state is not RequestState.OPEN
+
+
+def test_who_leaves_their_company_hears_that_a_seat_to_come_is_gone(browser, session, make, board):
+    firm = make.Organisation()
+    role = make.Affiliation(person=make.Person(), organisation=firm, role="member")
+    make.BodySeat(body=board, person=role.person, organisation=firm, starts_at=days(10))
+    browser.sign_in(make.colleague(firm))
+    browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)
+    texts = session.scalars(select(OutgoingMail.text).filter_by(person_id=role.person_id))
+    assert any("is taken back" in " ".join(text.split()) for text in texts)
