@@ -7,7 +7,7 @@ from typing import Any
 from uuid import UUID
 
 from flask import g, has_request_context
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import ColumnElement, false, select
 from sqlalchemy.orm import aliased
 
 from portal.core.vocabulary import Word
@@ -161,10 +161,15 @@ def timeline_of(
     with_organisation: bool = False,
     only: ColumnElement[bool] | None = None,
 ) -> PageOfRows:
-    """Return the timeline of something by its key; `only` narrows it to some of its lines."""
+    """Return the timeline of something by its key; `only` narrows it to some of its lines.
+
+    Staff also read what happened to the organisations that were merged into one.
+    """
     concerned = (AuditEvent.subject_type == kind.__tablename__) & (AuditEvent.subject_id == id)
     if with_organisation:
+        parts = select(Organisation.id).where(Organisation.merged_into_id == id)
         concerned |= AuditEvent.organisation_id == id
+        concerned |= AuditEvent.organisation_id.in_(parts) if internal else false()
     if only is not None:
         concerned &= only
     events = (

@@ -190,22 +190,24 @@ def delete_contracts(initiative: Initiative) -> None:
 def add_partner(
     initiative: Initiative, name: str, role: PartnerRole, *, actor: Actor, now: datetime
 ) -> InitiativePartner:
-    """Add a partner: an organisation of ours by its number or name, else another by its name."""
+    """Add a partner: an organisation of ours by its number or name, else another by its name.
+
+    One that stood there by its name alone, and is one of ours by now, becomes that.
+    """
     ours = find_organisation(name)
     if ours is None and NUMBER.fullmatch(name.strip()):
         raise Mistake("name", UNKNOWN_NUMBER)
     lock(initiative)
-    query = select(InitiativePartner.organisation_id, InitiativePartner.name).where(
-        InitiativePartner.initiative_id == initiative.id,
-        InitiativePartner.role == role,
-        InitiativePartner.left_on.is_(None),
+    query = select(InitiativePartner).filter_by(
+        initiative_id=initiative.id, role=role, left_on=None
     )
-    new = (ours.id, organisation_key(ours.display_name)) if ours else (organisation_key(name),)
-    if any((row[0] or organisation_key(row[1])) in new for row in db.session.execute(query)):
+    there = {partner_key(each): each for each in db.session.scalars(query)}
+    row = there.get(organisation_key(ours.display_name if ours else name))
+    is_there = ours.id in there if ours else row is not None
+    if is_there:
         raise Mistake("name", PARTNER_ALREADY)
-    row = InitiativePartner(
-        initiative=initiative, organisation=ours, name="" if ours else name, role=role
-    )
+    row = row or InitiativePartner(initiative=initiative, role=role)
+    row.organisation, row.name = ours, "" if ours else name
     db.session.add(row)
     continue_contracts(row, today=today(now=now))
     partner_name = ours.display_name if ours else name

@@ -149,3 +149,22 @@ def test_an_empty_one_that_was_ended_hides_no_other(browser, session, fjord, gol
     browser.fill("members.end_membership", {"reason": "resigned"}, slug=fjord.slug)
     browser.press("members.membership", "Take the notice back", slug=fjord.slug)
     assert gold.ends_on is None
+
+
+def test_staff_read_after_a_merge_how_the_membership_began(
+    app, browser, session, make, fjord, start_silver
+):
+    start_silver("2026-06-10")
+    kept = make.Organisation()
+    merge_organisations(app, session, make, kept, fjord)
+    timeline = browser.get("members.organisation", slug=kept.slug).select_one("#timeline")
+    assert "Started the membership" in timeline.text
+
+
+def test_an_application_that_is_answered_by_a_start_confirms_the_organisation(
+    browser, session, make, fjord
+):
+    fjord.confirmed_at = None
+    row = make.MembershipApplication(organisation=fjord, sent=True)
+    browser.fill("members.start_membership", {"tier": str(row.tier_id)}, slug=fjord.slug)
+    assert (row.state, fjord.confirmed_at is None) == ("approved", False)
