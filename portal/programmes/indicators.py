@@ -71,7 +71,7 @@ CALCULATIONS = (
         unit=IndicatorUnit.NUMBER,
         formula=N_("Events in 12 months: %(events)s. Sessions of programmes or with mentors, and"
                    " other help: %(others)s."),
-        todo=N_("Enter events here, also small ones, and note what was delivered."),
+        todo=N_("Enter events here beforehand, also small ones, and note what was delivered."),
         endpoint="events.index",
         work_out=activities,
         details=N_("Day"),

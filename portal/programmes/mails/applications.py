@@ -46,10 +46,16 @@ def receipt(application: Application, people: Iterable[Person]) -> Sequence[Lett
     ]
 
 
-def withdrawal_receipt(application: Application, people: Iterable[Person]) -> Sequence[Letter]:
+def withdrawal_receipt(
+    application: Application, people: Iterable[Person], *, had_place: bool = False
+) -> Sequence[Letter]:
     """Confirm that an application is withdrawn."""
     paragraphs = (
-        N_("The application of %(applicant)s to “%(call)s” is withdrawn. Nobody decides on it."),
+        N_("%(applicant)s has withdrawn from “%(call)s”, and has left its place in the cohort.")
+        if had_place
+        else N_(
+            "The application of %(applicant)s to “%(call)s” is withdrawn. Nobody decides on it."
+        ),
         N_("You can still read what you wrote. Its page says until when we keep it."),
     )
     subject = N_("Your application to “%(call)s” is withdrawn")

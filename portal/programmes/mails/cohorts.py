@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import date
 
+from portal.core.errors import present
 from portal.core.wording import N_, Bilingual, Sentence, list_names
 from portal.models import Cohort, Milestone, Participation, Person, PersonState
 from portal.platform import mail
@@ -112,11 +113,28 @@ def taken_out(participation: Participation, people: Iterable[Person]) -> Sequenc
     return [replace(letter, button=None, why=None) for letter in written]
 
 
+def signature_notice(
+    participation: Participation, people: Iterable[Person], *, to_staff: bool = False
+) -> Sequence[Letter]:
+    """Tell a company that came without an offer, or its cohort's staff, what was signed."""
+    words = (
+        N_("%(company)s has signed the agreement of “%(cohort)s”"),
+        [N_("%(name)s signed version %(number)s of the agreement for %(company)s.")],
+    )
+    signed = {"name": participation.signed_name, "number": present(participation.agreement).number}
+    values, cohort = sentence_values(participation) | signed, participation.cohort
+    whys = {person: why_staff(cohort, person) if to_staff else TAKES_PART for person in people}
+    return [
+        about_company(participation, person, words, why=why, values=values)
+        for person, why in whys.items()
+    ]
+
+
 def departure_notice(participation: Participation, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell whoever runs a cohort that a company has left it."""
     paragraphs = (
         N_("%(company)s has left “%(cohort)s”. Its place is free."),
-        N_("What they say about it: %(reason)s"),
+        *([N_("What they say about it: %(reason)s")] if participation.reason else []),
     )
     words = (N_("%(company)s has left “%(cohort)s”"), paragraphs)
     cohort = participation.cohort
@@ -138,7 +156,7 @@ def milestone_reminder(milestone: Milestone, people: Iterable[Person]) -> Sequen
 
 
 def new_milestones(milestones: Sequence[Milestone], people: Iterable[Person]) -> Sequence[Letter]:
-    """Tell a company of milestones that it got with others of its cohort."""
+    """Tell a company of milestones that staff gave it."""
     if len(milestones) > 1:
         return [milestone_list(milestones, person) for person in people]
     paragraphs = (

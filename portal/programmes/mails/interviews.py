@@ -1,6 +1,8 @@
 """Letters about times for talks."""
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from datetime import datetime
 
 from portal.core.wording import N_, Bilingual, InZone, Sentence
 from portal.models import Application, InterviewTime, Person
@@ -75,3 +77,11 @@ def time_taken(
             for person in team
         ),
     ]  # fmt: skip
+
+
+def with_talk_off(letters: Sequence[Letter], talk: datetime | None, zone: str) -> Sequence[Letter]:
+    """Add to letters that the talk which was booked does not take place, if one was."""
+    if talk is None:
+        return letters
+    off = Sentence(N_("Our talk on %(talk)s does not take place."), {"talk": InZone(talk, zone)})
+    return [replace(letter, paragraphs=(*letter.paragraphs, off)) for letter in letters]

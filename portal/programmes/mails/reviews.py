@@ -93,10 +93,22 @@ def reminder(reviewer: Reviewer, number: int) -> Letter:
 
 
 def call_cancelled(reviewer: Reviewer) -> Letter:
-    """Tell a reviewer that there is nothing more to read."""
-    values = sentence_values(reviewer)
+    """Tell a reviewer that the call has ended."""
     text = N_("the call has ended, so you need read no more applications. Thank you for your"
               " time.")  # fmt: skip
+    return nothing_to_read(reviewer, text)
+
+
+def release_notice(reviewer: Reviewer) -> Letter:
+    """Tell a reviewer that what they had not read goes to others."""
+    text = N_("others take over the applications that you have left to read. Thank you for your"
+              " time.")  # fmt: skip
+    return nothing_to_read(reviewer, text)
+
+
+def nothing_to_read(reviewer: Reviewer, text: str) -> Letter:
+    """Tell a reviewer why there is nothing more to read."""
+    values = sentence_values(reviewer)
     return Letter(
         **mail.to(reviewer.person),
         subject=Sentence(N_("No more reviews are needed: “%(call)s”"), values),

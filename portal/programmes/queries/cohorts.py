@@ -194,7 +194,8 @@ def lock_cohort(id: UUID) -> Cohort:
 def lock_participation(application: Application) -> Participation | None:
     """Return how the applicant takes part, if it does, locked."""
     statement = select(Participation).where(Participation.application_id == application.id)
-    return db.session.scalar(statement.with_for_update().execution_options(populate_existing=True))
+    locked = statement.options(*with_cohort_and_company()).with_for_update(of=Participation)
+    return db.session.scalar(locked.execution_options(populate_existing=True))
 
 
 def lock_waiting_applications(cohort_id: UUID, organisation_id: UUID) -> Sequence[Application]:

@@ -213,7 +213,7 @@ def hours(programme: Programme, period: Period) -> ReportSection:
             MentorSession.id, COMPANY_ID, Organisation.display_name,
             Person.name, MentorSession.starts_at, MentorSession.minutes,
             MentorSession.mentor_confirmed_at, MentorSession.company_confirmed_at,
-            MentorSession.mentor_said, MentorSession.company_said,
+            MentorSession.mentor_said, MentorSession.company_said, MentorSession.reason,
         )
         .join(MentorSession.participation)
         .join(Participation.organisation)
@@ -225,7 +225,8 @@ def hours(programme: Programme, period: Period) -> ReportSection:
         .order_by(MentorSession.starts_at, MentorSession.id)
     ).all()  # fmt: skip
     both = [row for row in sessions if row.mentor_confirmed_at and row.company_confirmed_at]
-    both = [row for row in both if row.mentor_said == row.company_said]  # else staff settled it
+    # What staff settled has their reason; the two sides did not confirm that.
+    both = [row for row in both if row.mentor_said == row.company_said and not row.reason]
     one = [row for row in sessions if row not in both]
     numbers = []
     for key, rows in (("hours.confirmed", both), ("hours.by_one", one)):

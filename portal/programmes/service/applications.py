@@ -148,6 +148,7 @@ def withdraw(application: Application, *, reason: str = "", actor: Actor, now: d
     """Withdraw an application, and end its offer, decision and participation."""
     lock(application)
     sent = application.state is not ApplicationState.DRAFT
+    had_place = application.state is ApplicationState.ACCEPTED
     step = APPLICATION.make("withdraw", application, actor=actor, now=now)
     application.waiting_rank = None
     application.closed_reason = reason
@@ -157,10 +158,9 @@ def withdraw(application: Application, *, reason: str = "", actor: Actor, now: d
     audit.record(ApplicationAction.WITHDRAWN, application, actor=actor, now=now, about=about)
     if sent:
         team = responsible_staff(application.call, about=application, now=now)
+        people = queries.applicants_to_notify(application, now=now)
         mail.queue(
-            *letters.withdrawal_receipt(
-                application, queries.applicants_to_notify(application, now=now)
-            ),
+            *letters.withdrawal_receipt(application, people, had_place=had_place),
             *letters.withdrawal_notice(application, team),
         )
 

@@ -28,6 +28,7 @@ from portal.platform.versions import require_version
 from portal.programmes.audit_actions import ApplicationAction, ProgrammeAction
 from portal.programmes.mails import calls as letters
 from portal.programmes.mails import reviews as review_letters
+from portal.programmes.mails.interviews import with_talk_off
 from portal.programmes.queries import calls as queries
 from portal.programmes.queries import programmes as programme_queries
 from portal.programmes.queries import questions as question_queries
@@ -41,7 +42,7 @@ from portal.programmes.rules import offers as offer_rules
 from portal.programmes.rules import questions as question_rules
 from portal.programmes.service import copies, deadlines, positions, programmes
 from portal.programmes.service.extensions import announce_cancellation
-from portal.programmes.service.withdrawal import end_open_application
+from portal.programmes.service.withdrawal import end_open_application, release_interview_time
 from portal.programmes.workflow import CALL, FORM
 
 STAGE_FIRST = N_(
@@ -337,7 +338,8 @@ def call_off(application: Application, *, reason: str, actor: Actor, now: dateti
     about = About(organisation_id=application.organisation_id, step=step, note=reason)
     audit.record(ApplicationAction.CALLED_OFF, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
-    mail.queue(*letters.call_cancelled(application, people))
+    talk, zone = release_interview_time(application, now=now), application.call.zone
+    mail.queue(*with_talk_off(letters.call_cancelled(application, people), talk, zone))
 
 
 def decide_call(call: Call, *, actor: Actor, now: datetime) -> None:

@@ -40,6 +40,7 @@ from portal.programmes.audit_actions import (
 )
 from portal.programmes.mails import cohort_endings as letters
 from portal.programmes.mails import reviews as review_letters
+from portal.programmes.mails.interviews import with_talk_off
 from portal.programmes.queries import cohort_endings as queries
 from portal.programmes.queries import cohort_sessions as session_queries
 from portal.programmes.queries.applications import applicants_to_notify, live_application
@@ -61,7 +62,7 @@ from portal.programmes.service import (
 )
 from portal.programmes.service.deadlines import forget_reminder
 from portal.programmes.service.extensions import announce_cancellation, announce_resumption
-from portal.programmes.service.withdrawal import end_open_application
+from portal.programmes.service.withdrawal import end_open_application, release_interview_time
 from portal.programmes.workflow import (
     APPLICATION,
     CALL,
@@ -223,7 +224,9 @@ def end_application(
     about = About(organisation_id=application.organisation_id, step=step, note=reason)
     audit.record(ApplicationAction.COHORT_OVER, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
-    mail.queue(*letters.application_ended(application, people, offered=offer is not None))
+    written = letters.application_ended(application, people, offered=offer is not None)
+    talk = release_interview_time(application, now=now)
+    mail.queue(*with_talk_off(written, talk, application.call.zone))
 
 
 def end_call(call: Call, reason: str, *, actor: Actor, now: datetime) -> None:

@@ -77,6 +77,18 @@ def plan(
     return same or add(participation, words, actor=actor, now=now)
 
 
+def plan_and_announce(
+    participation: Participation, words: MilestoneWords, *, actor: Actor, now: datetime
+) -> None:
+    """Plan one milestone, and tell the company unless it did so itself."""
+    lock(participation)
+    is_new = queries.open_milestone(participation, **asdict(words)) is None
+    milestone = plan(participation, words, actor=actor, now=now)
+    if is_new and not actor.belongs_to(participation.organisation_id):
+        db.session.flush()
+        mail.queue(*letters.new_milestones([milestone], people_to_notify(milestone, now=now)))
+
+
 def add(
     participation: Participation, words: MilestoneWords, *, actor: Actor, now: datetime
 ) -> Milestone:

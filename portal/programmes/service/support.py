@@ -34,7 +34,8 @@ from portal.platform.reminders import was_reminded
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction, CohortAction
 from portal.programmes.mails import support as letters
-from portal.programmes.queries.cohorts import nothing_to_sign
+from portal.programmes.mails.cohorts import signature_notice
+from portal.programmes.queries.cohorts import company_to_notify, nothing_to_sign
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.queries.support import PlaceUse, UnusedAid, still_taken_back, unused_aid
@@ -238,6 +239,11 @@ def sign(
     grant(participation, agreement, actor=actor, now=now)
     about = audit.About(organisation_id=company.id, note=name)
     audit.record(CohortAction.SIGNED, participation, actor=actor, now=now, about=about)
+    staff = responsible_staff(participation.cohort, outside=company.id, now=now)
+    mail.queue(
+        *signature_notice(participation, company_to_notify(participation, now=now)),
+        *signature_notice(participation, staff, to_staff=True),
+    )
     return True
 
 

@@ -18,7 +18,7 @@ from portal.programmes.queries.cohorts import lock_participation
 from portal.programmes.queries.decisions import lock_pending_decision
 from portal.programmes.queries.interviews import taken_time
 from portal.programmes.queries.offers import lock_open_offer
-from portal.programmes.service.cohorts import end_participation
+from portal.programmes.service.cohorts import leave
 from portal.programmes.workflow import APPLICATION, DECISION, OFFER
 
 MERGED = Bilingual(
@@ -59,7 +59,7 @@ def leave_cohort(application: Application, *, actor: Actor, now: datetime) -> No
     """Leave the cohort that the application led to, if it did."""
     if participation := lock_participation(application):
         why = application.closed_reason
-        end_participation(participation, "leave", reason=why, actor=actor, now=now)
+        leave(participation, reason=why, actor=actor, now=now)
 
 
 def drop_decision(application: Application, *, actor: Actor, now: datetime) -> None:

@@ -31,7 +31,9 @@ def plan_milestone(participation: Participation, form: MilestoneForm) -> Respons
     if not form.accepted:
         closed = cohort_rules.not_in_cohort(participation)
         return form.page("programmes/cohorts/plan.html", participation=participation, closed=closed)
-    service.plan(participation, form.words(), actor=current_actor(), now=request_time())
+    service.plan_and_announce(
+        participation, form.words(), actor=current_actor(), now=request_time()
+    )
     flash(_("The milestone is planned."))
     return redirect(url_for(".participation", id=participation.id))
 

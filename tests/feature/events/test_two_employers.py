@@ -66,4 +66,4 @@ def test_the_letter_about_its_end_has_no_button_to_a_place_that_is_not_hers(brow
     letter = session.scalars(
         select(OutgoingMail).filter_by(recipient=left.kari.email).order_by(OutgoingMail.id.desc())
     ).first()
-    assert ("withdrawn" in letter.subject, "by-link" in letter.text) == (True, False)
+    assert ("is withdrawn" in letter.text, "by-link" in letter.text) == (True, False)

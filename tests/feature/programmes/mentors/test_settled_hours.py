@@ -1,0 +1,24 @@
+"""An hour that staff settled is not one that both sides confirmed."""
+
+from portal.models import SessionState
+from tests.factories import days
+from tests.feature.programmes.report_data import made
+from tests.feature.programmes.test_funder_reports import numbers
+
+
+def test_it_stands_apart_in_the_report_though_both_had_said_the_same(
+    app, browser, session, make, mentor, place, founder, ola, team, cohort, mentoring
+):
+    met = make.MentorSession(
+        mentor=mentor, participation=place, state=SessionState.BOOKED, starts_at=days(-1)
+    )
+    browser.sign_in(ola)
+    browser.fill("mentors.report", {"outcome": "held"}, id=met.id)
+    browser.sign_in(founder)
+    browser.press("mentors.session", "Yes, we met", id=met.id)
+    browser.sign_in(team)
+    longer = {"counts": "held", "reason": "So it was.", "minutes": "120"}
+    browser.fill("mentors.settle", longer, id=met.id)
+    period = {"from_on": str(days(-9).date()), "to_on": str(days(0).date())}
+    found = numbers(made(app, browser, session, cohort.programme, **period))
+    assert (found["hours.confirmed"], found["hours.by_one"]) == (0, 200)
