@@ -1,6 +1,6 @@
 """Letters about what became of one delegate."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from portal.core.wording import N_, Bilingual, InZone, Sentence
@@ -167,8 +167,8 @@ def withdrawal_letters(delegate: Delegate) -> list[Letter]:
     return to_both(delegate, own, other)
 
 
-def cancellation_letters(delegate: Delegate) -> list[Letter]:
-    """Tell that staff took a registration away, and why."""
+def cancellation_letters(delegate: Delegate, for_vacancy: Iterable[Person] = ()) -> list[Letter]:
+    """Tell that staff took a registration away, and why; also those asked who comes instead."""
     own = LetterTemplate(
         N_("Your registration for “%(event)s” is cancelled"),
         (N_("We had to cancel your registration for “%(event)s”."), WHY, ASK),
@@ -178,7 +178,11 @@ def cancellation_letters(delegate: Delegate) -> list[Letter]:
         N_("The registration of %(name)s for “%(event)s” is cancelled"),
         (N_("We had to cancel the registration of %(name)s for “%(event)s”."), WHY, ASK),
     )
-    return to_both(delegate, own, other, contact=name_contact(delegate.event))
+    contact = name_contact(delegate.event)
+    return [
+        *to_both(delegate, own, other, contact=contact),
+        *(to_representative(delegate, each, other, contact=contact) for each in for_vacancy),
+    ]
 
 
 def replacement_letters(delegate: Delegate) -> list[Letter]:

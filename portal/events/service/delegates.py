@@ -18,6 +18,7 @@ from portal.events.queries.delegates import is_given_up, owners_of, registered_a
 from portal.events.queries.eligibility import active_by_ticket, withheld_tickets
 from portal.events.service import capacity, place_aid, registrations
 from portal.events.service.delegate_history import add_change, make_step, record_action
+from portal.events.service.notifications import people_for_vacancy
 from portal.events.service.registrations import Attendee, Booking
 from portal.events.service.waiting_list import fill_places, is_free, join_waiting_list
 from portal.events.workflow import DELEGATE
@@ -138,7 +139,7 @@ def cancel(
         delegate,
         "cancel",
         action,
-        letters_to=letters.cancellation_letters,
+        letters_to=lambda row: letters.cancellation_letters(row, people_for_vacancy(row, now=now)),
         reason=reason,
         by_language=by_language,
         actor=actor,

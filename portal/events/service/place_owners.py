@@ -7,6 +7,7 @@ from sqlalchemy import exists, select, update
 
 from portal.events.audit_actions import DelegateAction
 from portal.events.mails.delegates import vacancy_letter
+from portal.events.queries.delegates import IS_VACANT
 from portal.events.queries.eligibility import is_of
 from portal.events.service.delegates import end, save_former_holder
 from portal.extensions import db
@@ -51,11 +52,13 @@ def give_up_places(person_id: UUID, organisation_id: UUID, *, now: datetime) -> 
     """
     if ended_in_merge(person_id, organisation_id):
         return
+    address = select(Person.email).where(Person.id == person_id).scalar_subquery()
+    unproven = Delegate.person_id.is_(None) & (Delegate.email == address) & ~IS_VACANT
     theirs = (
         select(Delegate)
         .join(Event, Event.id == Delegate.event_id)
         .where(
-            Delegate.person_id == person_id,
+            (Delegate.person_id == person_id) | unproven,
             is_of([organisation_id]),
             Delegate.state.in_(ACTIVE_STATES),
             Event.ends_at > now,

@@ -5,6 +5,7 @@ from types import SimpleNamespace
 import pytest
 from sqlalchemy import select
 
+from portal.events.mails.letters import link_token
 from portal.models import Affiliation, OutgoingMail, Registration
 
 
@@ -67,3 +68,25 @@ def test_the_letter_about_its_end_has_no_button_to_a_place_that_is_not_hers(brow
         select(OutgoingMail).filter_by(recipient=left.kari.email).order_by(OutgoingMail.id.desc())
     ).first()
     assert ("is withdrawn" in letter.text, "by-link" in letter.text) == (True, False)
+
+
+def test_the_company_hears_that_staff_took_its_vacant_place_away(browser, session, make, left):
+    colleague = make.colleague(left.firm)
+    browser.sign_in(make.staff("events"))
+    browser.fill("events.cancel", {"reason": "Nobody comes."}, id=left.place.id)
+    subjects = session.scalars(select(OutgoingMail.subject).filter_by(person_id=colleague.id))
+    assert [subject.endswith("is cancelled") for subject in subjects] == [True]
+
+
+def test_who_never_signed_in_leaves_a_vacant_place_too(app, browser, session, make):
+    firm = make.Organisation()
+    boss, kari = make.colleague(firm), make.colleague(firm, "member", verified_at=None)
+    ticket = make.ticket(make.Event(), 9)
+    place = make.delegate(ticket, organisation=firm, email=kari.email, registered_by=boss)
+    with app.app_context():
+        token = link_token(place)
+    role = session.scalar(select(Affiliation).filter_by(person_id=kari.id))
+    browser.sign_in(boss)
+    browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)
+    assert "vacant: has left the organisation" in browser.get("events.registrations").text
+    browser.get("events.registration_by_link", token=token, expect=409)
