@@ -158,6 +158,9 @@ def withdraw(application: Application, *, reason: str = "", actor: Actor, now: d
     audit.record(ApplicationAction.WITHDRAWN, application, actor=actor, now=now, about=about)
     if sent:
         team = responsible_staff(application.call, about=application, now=now)
+        if had_place:  # those who run the cohort are told that it has left
+            told = responsible_staff(application.call.cohort, now=now)
+            team = [person for person in team if person not in told]
         people = queries.applicants_to_notify(application, now=now)
         mail.queue(
             *letters.withdrawal_receipt(application, people, had_place=had_place),

@@ -154,7 +154,7 @@ def decline(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
 def release(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
     """Ask somebody to read no more. What they handed in counts."""
     REVIEWER.make("release", reviewer, actor=actor, now=now)
-    if queries.unread_by(reviewer) and reviewer.person_id != actor.id:
+    if queries.count_owed(reviewer) and reviewer.person_id != actor.id:
         mail.queue_to_notified(letters.release_notice(reviewer))
     leave_unread(reviewer, actor=actor, now=now)
     record(ReviewAction.RELEASED, reviewer, actor=actor, now=now)

@@ -239,7 +239,7 @@ def sign(
     grant(participation, agreement, actor=actor, now=now)
     about = audit.About(organisation_id=company.id, note=name)
     audit.record(CohortAction.SIGNED, participation, actor=actor, now=now, about=about)
-    staff = responsible_staff(participation.cohort, outside=company.id, now=now)
+    staff = responsible_staff(participation.cohort, now=now)
     mail.queue(
         *signature_notice(participation, company_to_notify(participation, now=now)),
         *signature_notice(participation, staff, to_staff=True),

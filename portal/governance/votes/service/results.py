@@ -10,7 +10,13 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.audit_actions import BodyAction
 from portal.governance.bodies.queries.seats import open_seats
-from portal.governance.bodies.rules import SINGLE, SeatPeriod, last_day_of_term, takes_room
+from portal.governance.bodies.rules import (
+    SINGLE,
+    SeatPeriod,
+    last_day_of_term,
+    takes_room,
+    term_between,
+)
 from portal.governance.bodies.service import seats
 from portal.governance.bodies.service.bodies import require_present
 from portal.governance.meetings.service.resolutions import (
@@ -328,16 +334,20 @@ def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datet
             if earlier.ends_at:
                 first = language.day_of(earlier.ends_at, language.zone())
         seats.vacate(earlier, SeatPeriod(first=first), actor=actor, now=now)
-    others = [each for each in open_seats(body, now=now) if each.person_id != person.id]
-    if role in SINGLE and any(each.role is role for each in others):
+    days = SeatPeriod(first=first, last=last_day_of_term(body, first))
+    if is_taken(body, role, days, now=now):
         role = SeatRole.MEMBER
-    last = last_day_of_term(body, first)
-    terms = seats.SeatTerms(
-        role=role, organisation_id=organisation_id, days=SeatPeriod(first=first, last=last)
-    )
+    terms = seats.SeatTerms(role=role, organisation_id=organisation_id, days=days)
     seat = seats.give_seat(body, person, terms, actor=actor, now=now)
     for earlier in (*current_seats, *seats.seats_with_deputies(seat)):
         seats.carry_over(earlier, seat, now=now)
     seats.answer_request(seat, actor=actor, now=now)
     seats.record(BodyAction.APPOINTED, seat, follows=current_seats, actor=actor, now=now)
     return seat
+
+
+def is_taken(body: Body, role: SeatRole, days: SeatPeriod, *, now: datetime) -> bool:
+    """Tell whether somebody has, during a term, a role that only one can have."""
+    term = term_between(days, zone=language.zone(), now=now)
+    holders = [each for each in open_seats(body, now=now) if each.role is role]
+    return role in SINGLE and any(term.meets(each) for each in holders)

@@ -64,14 +64,15 @@ def test_who_is_elected_just_after_their_term_keeps_the_deputy(session, make, bo
     assert seats(session, person_id=deputy.id)[-1].deputy_of == new
 
 
-def test_a_chair_who_has_a_successor_is_elected_as_a_member(
+def test_an_outgoing_chair_is_elected_as_a_member_and_the_incoming_as_chair(
     browser, session, make, board, appoint, elect
 ):
     ada = appoint("Ada", role="chair", ends_on=str(days(30).date()))
-    browser.fill("governance.hand_on_seat", {"email": make.Person().email}, id=seats(session)[0].id)
-    elect(board, ada)
-    roles = [seat.role for seat in seats(session, person_id=ada.id)]
-    assert roles == [SeatRole.CHAIR, SeatRole.MEMBER]
+    bo = make.Person()
+    browser.fill("governance.hand_on_seat", {"email": bo.email}, id=seats(session)[0].id)
+    elect(board, ada, bo)
+    roles = [[seat.role for seat in seats(session, person_id=each.id)] for each in (ada, bo)]
+    assert roles == [[SeatRole.CHAIR, SeatRole.MEMBER], [SeatRole.CHAIR, SeatRole.CHAIR]]
 
 
 @pytest.mark.parametrize("way", ["election", "office", "organisation"])

@@ -9,9 +9,9 @@ from tests.feature.programmes.reviews.test_interviews import TIMES
 
 
 @pytest.fixture
-def place(make, company, founder, team, colleague):
+def place(make, company, founder, team):
     cohort = make.Cohort(held=1, state="running", manager=team)
-    call = make.Call(closed=True, cohort=cohort, contact=colleague)
+    call = make.Call(closed=True, cohort=cohort, contact=team)
     application = make.Application(call=call, organisation=company, sent=True, state="accepted")
     return make.Participation(
         cohort=cohort, organisation=company, application=application,
