@@ -7,7 +7,7 @@ from typing import Any
 from uuid import UUID
 
 from flask import g, has_request_context
-from sqlalchemy import ColumnElement, false, select
+from sqlalchemy import ColumnElement, SQLColumnExpression, case, select
 from sqlalchemy.orm import aliased
 
 from portal.core.vocabulary import Word
@@ -163,13 +163,17 @@ def timeline_of(
 ) -> PageOfRows:
     """Return the timeline of something by its key; `only` narrows it to some of its lines.
 
-    Staff also read what happened to the organisations that were merged into one.
+    Staff also read what happened to the organisations that were merged into one, by name.
     """
     concerned = (AuditEvent.subject_type == kind.__tablename__) & (AuditEvent.subject_id == id)
+    for_whom: SQLColumnExpression[UUID | None] = AuditEvent.on_behalf_of_id
     if with_organisation:
-        parts = select(Organisation.id).where(Organisation.merged_into_id == id)
         concerned |= AuditEvent.organisation_id == id
-        concerned |= AuditEvent.organisation_id.in_(parts) if internal else false()
+    if with_organisation and internal:
+        parts = select(Organisation.id).where(Organisation.merged_into_id == id)
+        of_part = AuditEvent.organisation_id.in_(parts)
+        concerned |= of_part
+        for_whom = case((of_part, AuditEvent.organisation_id), else_=for_whom)
     if only is not None:
         concerned &= only
     events = (
@@ -185,7 +189,7 @@ def timeline_of(
             AuditEvent.subject_id,
             AuditEvent.details,
         )
-        .outerjoin(OnBehalfOf, OnBehalfOf.id == AuditEvent.on_behalf_of_id)
+        .outerjoin(OnBehalfOf, OnBehalfOf.id == for_whom)
         .where(concerned)
     )
     if not internal:

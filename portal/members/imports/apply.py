@@ -4,7 +4,7 @@ Rows are written through the services that pages use, so each change is in the a
 """
 
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any
 from uuid import UUID
 
@@ -26,7 +26,8 @@ from portal.members.imports.queries import organisations_above
 from portal.members.imports.reader.values import Finding, RowValues, number_kind, read_rows
 from portal.members.imports.rules import OWN, is_own_matter
 from portal.members.imports.workflow import IMPORT
-from portal.members.memberships.service import applications, memberships
+from portal.members.memberships.service import applications, memberships, tier_requests
+from portal.members.memberships.service.application_review import confirm
 from portal.members.organisations.service import affiliations, organisations
 from portal.models import (
     PORTAL,
@@ -48,6 +49,7 @@ from portal.models import (
 from portal.platform import audit
 from portal.platform.audit import About
 from portal.platform.auth.who import actor_of
+from portal.platform.cluster import today
 
 #: So many rows are written at once: a person who saves something meanwhile waits a moment for them.
 BATCH = 20
@@ -272,9 +274,18 @@ def apply_membership(
             if old:  # the plan names only what differs from these
                 row.billing_email, row.invoice_reference = old.billing_email, old.invoice_reference
     if row and plan.periods and not plan.ends_on:
-        applications.close_fulfilled(row, actor=actor, now=now)
+        close_what_was_asked(row, plan.periods[-1].from_on, actor=actor, now=now)
     if row and plan.invoices:
         memberships.write_invoices(row, plan.invoices, actor=actor, now=now)
     if row and plan.ends_on:
         reason = EndReason.RESIGNED
         memberships.end_membership(row, plan.ends_on, reason=reason, actor=actor, now=now)
+
+
+def close_what_was_asked(row: Membership, from_on: date, *, actor: Actor, now: datetime) -> None:
+    """Close the application, or the request to renew, that a list's new period answers."""
+    if applications.close_fulfilled(row, actor=actor, now=now):
+        confirm(row.organisation, actor=actor, now=now)
+    last = row.periods[-1]
+    if len(row.periods) > 1 and last.from_on == from_on and last.to_on > today(now=now):
+        tier_requests.close_fulfilled({row.id: last.tier_id}, actor=actor, now=now)

@@ -48,8 +48,8 @@ NO_INVOICES = N_(
 LEAVES = N_("%(organisation)s resigned: its last day as a member is %(last)s")
 CAME_BACK = N_("%(organisation)s left on %(last)s and came back later: it stays a member.")
 HAS_LEFT = N_(
-    "The membership of %(organisation)s ends or has ended: only a row with days of its own begins"
-    " a new one."
+    "The membership of %(organisation)s ends or has ended: only a row with a first day of its own"
+    " begins a new one."
 )
 BEGINS_LATER = N_(
     "The membership of %(organisation)s begins on %(first)s here. A list does not change that."

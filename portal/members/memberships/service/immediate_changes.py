@@ -62,8 +62,10 @@ def start_at_once(
         raise Refused(TWO)
     span = {"from_on": from_on, "to_on": to_on}
     membership = start_membership(organisation, tier, **span, actor=actor, now=now)
-    is_notified = answer_application(membership, (from_on, to_on), actor=actor, now=now)
-    if len(membership.periods) > 1 and not is_notified:
+    is_back = len(membership.periods) > 1
+    is_notified = is_back and answer_request(membership.periods[-1], actor=actor, now=now)
+    is_notified |= answer_application(membership, (from_on, to_on), actor=actor, now=now)
+    if is_back and not is_notified:
         announce_return(membership, from_on, now=now)
     return membership
 

@@ -262,7 +262,8 @@ def end_membership(
         if ends_on > begins_on:
             raise Mistake("ends_on", Sentence(NEXT_BEGINS, {"day": begins_on}))
         if reason in (EndReason.EXCLUDED, EndReason.DISSOLVED):
-            end_membership(following, ends_on, reason=reason, note=note, actor=actor, now=now)
+            at_once = min(ends_on, cluster.today(now=now))
+            end_membership(following, at_once, reason=reason, note=note, actor=actor, now=now)
     membership.ends_on, membership.end_reason = ends_on, reason
     membership.end_note, membership.notice_given_on = note, None
     shown = "" if reason is EndReason.EXCLUDED else note  # all staff and colleagues read this line

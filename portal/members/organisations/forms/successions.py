@@ -47,6 +47,13 @@ class SuccessorForm(Form):
         if bool(field.data) == bool(self.email.data):
             raise StopValidation(_("Choose a colleague, or write an address to invite."))
 
+    def validate_ends(self, field: Field) -> None:
+        """Refuse to promise an end that an invitation does not bring about."""
+        if field.data and self.email.data:
+            raise StopValidation(
+                _("An invitation ends no role. Leave this out, and end it on the list of people.")
+            )
+
     def read(self) -> None:
         """Count the letter."""
         super().read()

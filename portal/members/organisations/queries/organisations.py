@@ -190,12 +190,12 @@ def join_request(id: UUID, *, actor: Actor) -> JoinRequest:
 def running_first() -> Sequence[ColumnElement[Any]]:
     """Order an organisation's memberships: the first is the one that is shown and changed.
 
-    That is the one that runs, else the one to come, else the last that had a period.
+    That is the one that runs, else the one to come, else the last that began.
     """
     today, end = cluster.today(now=clock.now()), func.coalesce(Membership.ends_on, date.max)
     first = MembershipPeriod.from_on
     begun, lasts = Membership.periods.any((first <= today) & (first <= end)), end > today
-    order = begun & lasts, Membership.periods.any() | lasts, end, begun, Membership.number
+    order = lasts, begun, Membership.periods.any(), end, Membership.number
     return [each.desc() for each in order]
 
 
@@ -203,10 +203,10 @@ def next_membership(membership: Membership) -> Membership | None:
     """Return the membership that follows one that ends, if it is entered already."""
     if membership.ends_on is None:
         return None
+    first, end = MembershipPeriod.from_on, func.coalesce(Membership.ends_on, date.max)
     rows = select(Membership).where(
         Membership.organisation_id == membership.organisation_id,
-        Membership.periods.any(MembershipPeriod.from_on >= membership.ends_on),
-        func.coalesce(Membership.ends_on, date.max) > membership.ends_on,
+        Membership.periods.any((membership.ends_on <= first) & (first < end)),
     )
     return db.session.scalar(rows.order_by(Membership.number.desc()).limit(1))
 

@@ -122,6 +122,8 @@ def create_organisation(
     about = About(organisation_id=row.id, on_behalf_of_id=behalf)
     audit.record(MemberAction.ORGANISATION_CREATED, row, actor=actor, now=now, about=about)
     if behalf:
+        if holder.password_hash is None and holder.last_signed_in_at is None:
+            holder.invited_at = now  # they are asked what all members are asked from now on
         mail.queue(organisations_mails.organisation_added(holder, row))
     return row
 

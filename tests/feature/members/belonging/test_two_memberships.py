@@ -87,7 +87,11 @@ def test_an_end_does_not_reach_into_the_next_and_a_dissolved_member_loses_both(
     page = browser.fill("members.end_membership", ending, slug=fjord.slug, expect=422)
     assert "Choose that day at the latest." in page.text
     browser.fill("members.end_membership", ending | {"ends_on": "2026-12-01"}, slug=fjord.slug)
-    assert session.scalars(select(Membership.ends_on)).all() == [date(2026, 12, 1)] * 2
+    ends = session.scalars(select(Membership.ends_on).order_by(Membership.ends_on)).all()
+    assert ends == [date(2026, 6, 10), date(2026, 12, 1)]
+    browser.fill("members.end_membership", ending | {"ends_on": "2026-05-01"}, slug=fjord.slug)
+    kind, text = shown(browser, fjord)
+    assert (kind, "follows" in text) == ("Gold", False)
 
 
 def test_an_empty_one_does_not_keep_a_notice_from_being_taken_back(browser, make, fjord, gold):
@@ -158,7 +162,8 @@ def test_staff_read_after_a_merge_how_the_membership_began(
     kept = make.Organisation()
     merge_organisations(app, session, make, kept, fjord)
     timeline = browser.get("members.organisation", slug=kept.slug).select_one("#timeline")
-    assert "Started the membership" in timeline.text
+    [line] = [each.text for each in timeline.select("li") if "Started the membership" in each.text]
+    assert "for Fjord" in line
 
 
 def test_an_application_that_is_answered_by_a_start_confirms_the_organisation(
