@@ -97,3 +97,11 @@ def test_a_partner_by_name_becomes_ours_when_it_is_added_again(browser, session,
     browser.fill("initiatives.add_partner", again, slug=centre.slug)
     browser.fill("initiatives.add_partner", again, slug=centre.slug, expect=422)
     assert session.scalars(select(InitiativePartner)).one().organisation == company
+
+
+def test_the_search_says_that_an_initiative_has_ended(browser, make):
+    centre = make.Initiative(name_en="Lanterns", state="running")
+    browser.sign_in(make.staff("programmes"))
+    browser.send("initiatives.move_initiative", slug=centre.slug, move="end")
+    [found] = browser.get("search.results", q="lanterns").select("main a[href^='/initiatives/']")
+    assert found.text.strip() == "Lanterns (Ended)"

@@ -168,8 +168,10 @@ def test_who_belongs_to_two_organisations_reads_for_which_they_join(browser, mak
     assert "You sit there for Nordlys." in browser.get("governance.join_body", slug="export").text
 
 
-def test_the_search_says_that_a_group_is_dissolved(office, make):
+def test_the_search_and_its_page_say_that_a_group_is_dissolved(office, make):
     make.Body(slug="export", name_en="Lanterns", kind="working_group")
     office.send("governance.dissolve_body", slug="export")
     [found] = office.get("search.results", q="lanterns").select("main a[href^='/boards/']")
     assert found.text.strip() == "Lanterns (Dissolved)"
+    page = office.get("governance.body", slug="export")
+    assert ("Its seats ended" in page.text, page.select("a[href$=appoint]")) == (True, [])

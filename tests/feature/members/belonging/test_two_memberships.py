@@ -173,3 +173,13 @@ def test_an_application_that_is_answered_by_a_start_confirms_the_organisation(
     row = make.MembershipApplication(organisation=fjord, sent=True)
     browser.fill("members.start_membership", {"tier": str(row.tier_id)}, slug=fjord.slug)
     assert (row.state, fjord.confirmed_at is None) == ("approved", False)
+
+
+def test_an_exclusion_is_not_offered_once_the_membership_is_over(
+    browser, session, make, fjord, gold
+):
+    browser.fill("members.exclude", {"reason": "Fraud."}, slug=fjord.slug)
+    browser.fill("members.end_membership", {"ends_on": "2026-06-10"}, slug=fjord.slug)
+    browser.sign_in(make.staff("membership"))
+    page = browser.get("members.exclusion", id=session.scalar(select(Exclusion.id)))
+    assert [button.text.strip() for button in page.select("main form button")] == ["Drop it"]

@@ -1,12 +1,12 @@
-"""An hour that staff settled is not one that both sides confirmed."""
+"""What becomes of an hour afterwards: staff settle it, or its company leaves."""
 
-from portal.models import SessionState
+from portal.models import ParticipationState, SessionState
 from tests.factories import days
 from tests.feature.programmes.report_data import made
 from tests.feature.programmes.test_funder_reports import numbers
 
 
-def test_it_stands_apart_in_the_report_though_both_had_said_the_same(
+def test_a_settled_one_stands_apart_in_the_report_though_both_had_said_the_same(
     app, browser, session, make, mentor, place, founder, ola, team, cohort, mentoring
 ):
     met = make.MentorSession(
@@ -22,3 +22,12 @@ def test_it_stands_apart_in_the_report_though_both_had_said_the_same(
     period = {"from_on": str(days(-9).date()), "to_on": str(days(0).date())}
     found = numbers(made(app, browser, session, cohort.programme, **period))
     assert (found["hours.confirmed"], found["hours.by_one"]) == (0, 200)
+
+
+def test_no_milestones_are_offered_for_a_graduate(browser, make, mentor, place, ola, mentoring):
+    held = {"state": SessionState.HELD, "starts_at": days(-1), "agreed": "Call Kari"}
+    met = make.MentorSession(mentor=mentor, participation=place, **held)
+    browser.sign_in(ola)
+    assert browser.get("mentors.session", id=met.id).select("form[action$=milestones]")
+    place.state, place.left_on = ParticipationState.GRADUATED, days(0).date()
+    assert not browser.get("mentors.session", id=met.id).select("form[action$=milestones]")
