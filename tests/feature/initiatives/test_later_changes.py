@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
-from portal.models import AidEntry, BenefitUse, HelpState, OutgoingMail, VatCode
+from portal.models import AidEntry, BenefitUse, HelpState, InitiativePartner, OutgoingMail, VatCode
 from tests.feature.initiatives.request_steps import NOW, answer, ask, only
 
 pytestmark = pytest.mark.usefixtures("that_day")
@@ -110,10 +110,14 @@ def test_a_prolonged_contract_is_reminded_of_again(browser, make, expert):
     assert not contract.accepted
 
 
-def test_a_partner_by_name_is_not_added_again_once_it_is_registered(browser, make, expert):
+def test_a_partner_by_name_is_linked_and_not_added_again_once_it_is_registered(
+    browser, session, make, expert
+):
     browser.sign_in(expert.person, now=NOW)
     slug = expert.initiative.slug
     browser.fill("initiatives.add_partner", {"name": "Lysverk"}, slug=slug)
-    make.Organisation(display_name="Lysverk")
+    company = make.Organisation(display_name="Lysverk")
+    browser.fill("initiatives.add_partner", {"name": "Lysverk"}, slug=slug)
     page = browser.fill("initiatives.add_partner", {"name": "Lysverk"}, slug=slug, expect=422)
     assert "already" in page.select_one("#name-error").text
+    assert session.scalars(select(InitiativePartner)).one().organisation == company

@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import InitiativePartner, InitiativePerson, OutgoingMail
+from portal.models import InitiativePerson, OutgoingMail
 from tests.feature.initiatives.request_steps import NOW, answer, ask, only
 from tests.support.browser import filled_in
 
@@ -89,19 +89,9 @@ def test_who_answers_reads_that_nobody_confirmed_the_company(
     assert "Nobody has confirmed" in browser.get("initiatives.answer", id=only(session).id).text
 
 
-def test_a_partner_by_name_becomes_ours_when_it_is_added_again(browser, session, make):
-    centre, again = make.Initiative(), {"name": "Fjord Robotics", "role": "content"}
-    browser.sign_in(make.staff("programmes"))
-    browser.fill("initiatives.add_partner", again, slug=centre.slug)
-    company = make.Organisation(display_name="Fjord Robotics")
-    browser.fill("initiatives.add_partner", again, slug=centre.slug)
-    browser.fill("initiatives.add_partner", again, slug=centre.slug, expect=422)
-    assert session.scalars(select(InitiativePartner)).one().organisation == company
-
-
 def test_the_search_says_that_an_initiative_has_ended(browser, make):
     centre = make.Initiative(name_en="Lanterns", state="running")
     browser.sign_in(make.staff("programmes"))
-    browser.send("initiatives.move_initiative", slug=centre.slug, move="end")
+    browser.send("initiatives.move", slug=centre.slug, move="end")
     [found] = browser.get("search.results", q="lanterns").select("main a[href^='/initiatives/']")
     assert found.text.strip() == "Lanterns (Ended)"

@@ -431,6 +431,7 @@ def test_an_earlier_invitation_leads_to_signing_in_once_a_password_is_chosen(
 def test_a_membership_does_not_begin_before_the_last_one_is_over(browser, make, gold, at):
     at(datetime(2028, 2, 29, 12, tzinfo=UTC))
     row = make.Membership(ends_on=date(2028, 2, 1), end_reason="resigned")
+    make.MembershipPeriod(membership=row, from_on=date(2027, 2, 1), to_on=row.ends_on)
     where = {"slug": row.organisation.slug}
     browser.sign_in(make.staff("membership"))
     early = {"tier": str(gold.id), "from_on": "2028-01-01"}

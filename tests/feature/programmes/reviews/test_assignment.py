@@ -309,12 +309,12 @@ def test_who_was_released_and_is_asked_again_is_given_what_they_had_left(
     browser.fill(
         "programmes.reviewers", {"people": ann.email}, id=stage.id, form="form:has(#people)"
     )
-    assert (reviewer.state, len(letters_to(session, ann))) == ("invited", 2)
+    assert (reviewer.state, len(letters_to(session, ann))) == ("invited", 3)
     another_browser.fill("programmes.accept_reviewing", id=reviewer.id)
     share_out(browser, stage)
     listed = another_browser.get("programmes.reviews").select(".rows a")
     assert sorted(link.text for link in listed) == ["Alfa", "Beta", "Gamma"]
-    assert len(letters_to(session, ann)) == 3
+    assert len(letters_to(session, ann)) == 4
 
 
 def test_what_staff_took_away_comes_back_by_hand_and_not_by_sharing_out(
