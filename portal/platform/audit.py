@@ -171,7 +171,8 @@ def timeline_of(
         concerned |= AuditEvent.organisation_id == id
     if with_organisation and internal:
         parts = select(Organisation.id).where(Organisation.merged_into_id == id)
-        of_part = AuditEvent.organisation_id.in_(parts)
+        # Read first: beside OR, PostgreSQL uses no index for a subquery.
+        of_part = AuditEvent.organisation_id.in_(db.session.scalars(parts).all())
         concerned |= of_part
         for_whom = case((of_part, AuditEvent.organisation_id), else_=for_whom)
     if only is not None:

@@ -124,8 +124,8 @@ def period_to_take_back(
 ) -> MembershipPeriod | None:
     """Return the last period while it may be a mistake: later, others have built on it.
 
-    Nobody has on a membership that is still to begin. One that a change of kind split is mended by
-    taking that change back.
+    A membership that is still to begin can always be taken back. A period that a change of kind
+    split is mended by taking that change back.
     """
     last = max(periods, key=lambda period: period.from_on, default=None)
     if last is None or last.year_from_on != last.from_on:
