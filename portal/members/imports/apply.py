@@ -27,7 +27,6 @@ from portal.members.imports.reader.values import Finding, RowValues, number_kind
 from portal.members.imports.rules import OWN, is_own_matter
 from portal.members.imports.workflow import IMPORT
 from portal.members.memberships.service import applications, memberships, tier_requests
-from portal.members.memberships.service.application_review import confirm
 from portal.members.organisations.service import affiliations, organisations
 from portal.models import (
     PORTAL,
@@ -284,8 +283,7 @@ def apply_membership(
 
 def close_what_was_asked(row: Membership, from_on: date, *, actor: Actor, now: datetime) -> None:
     """Close the application, or the request to renew, that a list's new period answers."""
-    if applications.close_fulfilled(row, actor=actor, now=now):
-        confirm(row.organisation, actor=actor, now=now)
+    applications.close_fulfilled(row, actor=actor, now=now)
     last = row.periods[-1]
     if len(row.periods) > 1 and last.from_on == from_on and last.to_on > today(now=now):
         tier_requests.close_fulfilled({row.id: last.tier_id}, actor=actor, now=now)

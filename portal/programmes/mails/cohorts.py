@@ -114,19 +114,19 @@ def taken_out(participation: Participation, people: Iterable[Person]) -> Sequenc
 
 
 def signature_notice(
-    participation: Participation, people: Iterable[Person], *, to_staff: bool = False
+    participation: Participation, people: Iterable[Person], staff: Iterable[Person]
 ) -> Sequence[Letter]:
-    """Tell a company that came without an offer, or its cohort's staff, what was signed."""
+    """Tell a company that came without an offer, and its cohort's staff, what was signed."""
     words = (
         N_("%(company)s has signed the agreement of “%(cohort)s”"),
         [N_("%(name)s signed version %(number)s of the agreement for %(company)s.")],
     )
     signed = {"name": participation.signed_name, "number": present(participation.agreement).number}
     values, cohort = sentence_values(participation) | signed, participation.cohort
-    whys = {person: why_staff(cohort, person) if to_staff else TAKES_PART for person in people}
+    readers = dict.fromkeys(people, TAKES_PART) | {each: why_staff(cohort, each) for each in staff}
     return [
         about_company(participation, person, words, why=why, values=values)
-        for person, why in whys.items()
+        for person, why in readers.items()
     ]
 
 

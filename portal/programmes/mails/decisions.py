@@ -17,6 +17,7 @@ from portal.platform import mail
 from portal.platform.mail import Letter
 from portal.programmes.mails.applications import whom_to_ask, why_contact
 from portal.programmes.mails.cohorts import NEW_START, WAS_TO_BEGIN, why_staff
+from portal.programmes.mails.interviews import with_talk_off
 from portal.programmes.rules.applications import promised_on
 
 BELONGING = N_("You get this because you belong to %(applicant)s, which applied.")
@@ -78,20 +79,10 @@ def decision_notice(
     paragraphs, stage = ANSWERS[decision.outcome], application.stage
     if decision.outcome is Outcome.ADVANCE and stage and stage.kind is StageKind.INTERVIEW:
         paragraphs = (paragraphs[0], CHOOSE_TIME)
-    if talk:
-        values["talk"] = InZone(talk, application.call.zone)
-        paragraphs += (N_("Our talk on %(talk)s does not take place."),)
     paragraphs += (FEEDBACK,) if decision.feedback else ()
-    return [
-        letter(
-            application,
-            person,
-            (SUBJECTS[decision.outcome], paragraphs),
-            values=values,
-            offer=offer,
-        )
-        for person in people
-    ]
+    words = SUBJECTS[decision.outcome], paragraphs
+    written = [letter(application, person, words, values=values, offer=offer) for person in people]
+    return with_talk_off(written, talk, application.call.zone)
 
 
 def waiting_list_offer(offer: Offer, people: Iterable[Person]) -> Sequence[Letter]:

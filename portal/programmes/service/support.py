@@ -240,10 +240,7 @@ def sign(
     about = audit.About(organisation_id=company.id, note=name)
     audit.record(CohortAction.SIGNED, participation, actor=actor, now=now, about=about)
     staff = responsible_staff(participation.cohort, now=now)
-    mail.queue(
-        *signature_notice(participation, company_to_notify(participation, now=now)),
-        *signature_notice(participation, staff, to_staff=True),
-    )
+    mail.queue(*signature_notice(participation, company_to_notify(participation, now=now), staff))
     return True
 
 

@@ -7,7 +7,7 @@ from sqlalchemy import select
 from portal.extensions import db
 from portal.governance.bodies.service.bodies import require_present
 from portal.governance.bodies.workflow import SEAT_REQUEST
-from portal.models import Actor, Body, Person, RequestState, SeatRequest
+from portal.models import PORTAL, Actor, Body, Person, RequestState, SeatRequest
 
 
 def open_request(body: Body, person: Person) -> SeatRequest | None:
@@ -21,4 +21,4 @@ def answer(request: SeatRequest, move: str, *, actor: Actor, now: datetime) -> N
     require_present(request.body)
     db.session.refresh(request)
     SEAT_REQUEST.make(move, request, actor=actor, now=now)
-    request.answered_at, request.answered_by_id = now, actor.id
+    request.answered_at, request.answered_by_id = now, None if actor is PORTAL else actor.id

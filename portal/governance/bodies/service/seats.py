@@ -165,7 +165,6 @@ def answer_request(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
         requests.answer(request, "accept", actor=actor, now=now)
     else:  # an organisation named them, or the members elected them
         requests.answer(request, "lapse", actor=PORTAL, now=now)
-        request.answered_by_id = None
     if request.rules_id and not seat.rules_id:
         seat.rules_id, seat.rules_accepted_at = request.rules_id, request.created_at
 

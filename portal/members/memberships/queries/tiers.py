@@ -45,8 +45,9 @@ def membership_with_period(slug: str, period_id: UUID, *, actor: Actor) -> Membe
     """Find the membership that a period belongs to: the one that is shown, or the one after it."""
     shown = membership(slug, actor=actor)
     following = next_membership(shown)
-    is_its = following and any(period.id == period_id for period in following.periods)
-    return following if following and is_its else shown
+    if following and any(period.id == period_id for period in following.periods):
+        return following
+    return shown
 
 
 def last_membership(slug: str, *, actor: Actor) -> Membership:

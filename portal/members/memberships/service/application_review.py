@@ -5,7 +5,6 @@ from datetime import date, datetime, timedelta
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Bilingual, Sentence, quote_reason
 from portal.extensions import db
-from portal.members.audit_actions import MemberAction
 from portal.members.memberships import policy
 from portal.members.memberships.audit_actions import MembershipApplicationAction
 from portal.members.memberships.mails import applications as applications_mails
@@ -19,6 +18,7 @@ from portal.members.memberships.service.application_steps import (
     lock_application,
 )
 from portal.members.memberships.service.applications import (
+    confirm_applicant,
     open_application,
     require_no_membership,
     require_no_request,
@@ -33,12 +33,10 @@ from portal.models import (
     JoiningState,
     JoiningTerms,
     MembershipApplication,
-    Organisation,
     Person,
 )
 from portal.platform import audit, mail
 from portal.platform.approvals import still_counts
-from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.versions import require_version
 
@@ -247,7 +245,7 @@ def admit(row: MembershipApplication, from_on: date, *, actor: Actor, now: datet
     membership.billing_email = row.billing_email
     membership.invoice_reference = row.invoice_reference
     row.decided_at, row.decided_by_id = now, actor.id
-    confirm(row.organisation, actor=actor, now=now)
+    confirm_applicant(row.organisation, actor=actor, now=now)
     db.session.flush()
     letters = applications_mails.application_approved(
         row, number=membership.number, period=(first, after), readers=applicant_recipients(row)
@@ -260,17 +258,6 @@ def admit(row: MembershipApplication, from_on: date, *, actor: Actor, now: datet
         actor=actor,
         now=now,
         about=audit_context(row, step=step),
-    )
-
-
-def confirm(organisation: Organisation, *, actor: Actor, now: datetime) -> None:
-    """Confirm the organisation along with the approval."""
-    if organisation.confirmed_at is not None:
-        return
-    organisation.confirmed_at, organisation.confirmed_by_id = now, actor.id
-    about = About(organisation_id=organisation.id)
-    audit.record(
-        MemberAction.ORGANISATION_CONFIRMED, organisation, actor=actor, now=now, about=about
     )
 
 

@@ -9,6 +9,7 @@ from sqlalchemy import select
 from portal.core.errors import Mistake, NotAllowed, Refused, present
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
+from portal.members.audit_actions import MemberAction
 from portal.members.memberships import policy
 from portal.members.memberships.audit_actions import MembershipApplicationAction
 from portal.members.memberships.mails import applications as applications_mails
@@ -45,6 +46,7 @@ from portal.models import (
     TierRequestState,
 )
 from portal.platform import audit, cluster, mail
+from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.counters import take_next_number
 from portal.platform.organisations import require_unmerged
@@ -302,6 +304,7 @@ def close_fulfilled(
     if row.submitted_at:
         membership.billing_email = row.billing_email or membership.billing_email
         membership.invoice_reference = row.invoice_reference or membership.invoice_reference
+        confirm_applicant(row.organisation, actor=actor, now=now)
     if row.submitted_at is None or row.tier_id != periods[-1].tier_id:
         close(row, "supersede", MembershipApplicationAction.SUPERSEDED, actor=actor, now=now)
         return row if row.submitted_at else None
@@ -324,3 +327,14 @@ def close(
     row.answer_by = row.deferred_until = None
     row.decided_at, row.decided_by_id = now, actor.id
     audit.record(action, row, actor=actor, now=now, about=audit_context(row, step=step))
+
+
+def confirm_applicant(organisation: Organisation, *, actor: Actor, now: datetime) -> None:
+    """Confirm the organisation of an application that has made it a member."""
+    if organisation.confirmed_at is not None:
+        return
+    organisation.confirmed_at, organisation.confirmed_by_id = now, actor.id
+    about = About(organisation_id=organisation.id)
+    audit.record(
+        MemberAction.ORGANISATION_CONFIRMED, organisation, actor=actor, now=now, about=about
+    )

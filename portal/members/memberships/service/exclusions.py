@@ -85,8 +85,14 @@ def decide(exclusion: Exclusion, *, actor: Actor, now: datetime) -> bool:
     from_on = max(exclusion.from_on, cluster.today(now=now))
     from_on = min(from_on, membership.ends_on or date.max)  # it lengthens no membership
     exclusion.from_on = from_on
-    reason, note = EndReason.EXCLUDED, exclusion.reason
-    end_membership(membership, from_on, reason=reason, note=note, actor=actor, now=now)
+    end_membership(
+        membership,
+        from_on,
+        reason=EndReason.EXCLUDED,
+        note=exclusion.reason,
+        actor=actor,
+        now=now,
+    )
     record(MembershipAction.EXCLUSION_DECIDED, exclusion, step=step, actor=actor, now=now)
     readers = exclusions.people_to_notify([membership.organisation_id], now=now)
     recipients = readers.get(membership.organisation_id, [])

@@ -7,7 +7,6 @@ from portal.core.wording import N_, Sentence
 from portal.members.memberships.mails.applications import application_approved
 from portal.members.memberships.queries import terms, tier_requests
 from portal.members.memberships.service import applications
-from portal.members.memberships.service.application_review import confirm
 from portal.members.memberships.service.application_steps import applicant_recipients
 from portal.members.memberships.service.memberships import (
     Span,
@@ -73,7 +72,6 @@ def start_at_once(
 def answer_application(membership: Membership, span: Span, *, actor: Actor, now: datetime) -> bool:
     """Close the application of a new member, and welcome those who sent it; tell if any did."""
     if row := applications.close_fulfilled(membership, actor=actor, now=now):
-        confirm(membership.organisation, actor=actor, now=now)
         readers, number = applicant_recipients(row), membership.number
         mail.queue(*application_approved(row, number=number, period=span, readers=readers))
         note_return(membership, span[0], now=now)

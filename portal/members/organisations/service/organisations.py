@@ -24,6 +24,7 @@ from portal.models import (
     Organisation,
     OrganisationKind,
     Person,
+    PersonState,
     Service,
     SizeClass,
     Tag,
@@ -31,6 +32,7 @@ from portal.models import (
 from portal.platform import audit, files, mail
 from portal.platform.audit import About
 from portal.platform.files import Upload
+from portal.platform.newcomers import BLOCKED
 from portal.platform.versions import bump_version, require_version
 
 CONFIRM_FIRST = Sentence(
@@ -109,6 +111,8 @@ def create_organisation(
     if person and person.id != actor.id and not accounts_policy.membership_staff(actor):
         raise NotAllowed
     holder = person or db.session.get_one(Person, actor.id)
+    if holder.state is not PersonState.ACTIVE:
+        raise Mistake("person_email", BLOCKED)
     existing = db.session.get(Organisation, key) if key else None
     if existing and affiliations.live_affiliation(holder.id, existing.id):
         return existing

@@ -6,7 +6,6 @@ from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
-from portal.core.errors import Mistake
 from portal.members.accounts import policy as accounts_policy
 from portal.members.accounts.service import staff_roles
 from portal.members.blueprint import bp
@@ -15,9 +14,8 @@ from portal.members.organisations.forms.organisations import RegisterForForm
 from portal.members.organisations.queries import organisations as organisations_queries
 from portal.members.organisations.queries import staff_organisations as staff_organisations_queries
 from portal.members.organisations.service import organisations as organisations_service
-from portal.models import Organisation, Person, PersonState
+from portal.models import Organisation, Person
 from portal.platform import cluster, language
-from portal.platform.newcomers import BLOCKED
 from portal.web import exports
 from portal.web.access import allows, current_actor, request_time, signed_in
 from portal.web.forms.form import Form
@@ -120,11 +118,10 @@ def register_organisation(form: RegisterForForm) -> Organisation:
 def holder(form: RegisterForForm) -> Person:
     """Find the person, or add them."""
     name, email = form.person_name.data or "", form.person_email.data
-    actor, now = current_actor(), request_time()
-    person = staff_roles.find_or_add(name, email, language=language.current(), actor=actor, now=now)
-    if person.state is not PersonState.ACTIVE:
-        raise Mistake("person_email", BLOCKED)
-    return person
+    speaks = language.current()
+    return staff_roles.find_or_add(
+        name, email, language=speaks, actor=current_actor(), now=request_time()
+    )
 
 
 @bp.post("/organisations/<slug>/confirm")

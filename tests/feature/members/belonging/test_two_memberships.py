@@ -6,7 +6,14 @@ import pytest
 from sqlalchemy import select, update
 
 from portal.members.memberships import jobs
-from portal.models import EndReason, Exclusion, Membership, MembershipPeriod, OutgoingMail
+from portal.models import (
+    EndReason,
+    Exclusion,
+    Membership,
+    MembershipPeriod,
+    MembershipTier,
+    OutgoingMail,
+)
 from tests.factories import days
 from tests.feature.governance.merges import merge_organisations
 
@@ -124,11 +131,15 @@ def test_a_member_hears_of_the_end_unless_the_next_follows_at_once(
     assert any("is over" in subject for subject in subjects) == is_told, subjects
 
 
-def test_who_lapsed_and_comes_back_later_reads_the_new_kind(browser, make, fjord, start_silver):
+def test_who_lapsed_and_comes_back_later_reads_the_new_kind(
+    browser, session, make, fjord, start_silver
+):
     year = {"from_on": date(2025, 1, 1), "to_on": date(2026, 1, 1)}
     make.MembershipPeriod(membership=make.Membership(organisation=fjord), **year)
     start_silver("2026-08-01")
-    assert shown(browser, fjord)[0] == "Silver"
+    make.Benefit(tier=session.scalar(select(MembershipTier).filter_by(code="silver")))
+    kind, text = shown(browser, fjord)
+    assert (kind, "Note that a benefit was used" in text) == ("Silver", False)
 
 
 def test_a_merge_ends_the_empty_one(app, session, make, fjord, gold, annul):

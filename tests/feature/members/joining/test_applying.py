@@ -122,6 +122,15 @@ def test_a_member_does_not_apply_again_and_who_lapsed_does(browser, make, firm, 
     browser.send("members.begin_joining", answers)
 
 
+def test_whose_only_period_was_taken_back_applies_again(
+    browser, make, firm, founder, tier, session
+):
+    make.Membership(organisation=firm)
+    browser.sign_in(founder)
+    browser.send("members.begin_joining", {"tier": "gold", "organisation": str(firm.id)})
+    assert only(session).organisation_id == firm.id
+
+
 def test_what_is_missing_is_said_before_it_can_be_sent(browser, make, firm, founder, tier, session):
     row = make.MembershipApplication(organisation=firm, applicant=founder, tier=tier, answers={})
     browser.sign_in(founder)
