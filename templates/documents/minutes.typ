@@ -1,4 +1,4 @@
-// Minutes of a meeting: when, who was there, then item by item what was said and resolved.
+// Minutes of a meeting: when, who was there, then item by item what was said and resolved, then annexes.
 #import "page.typ": content, page-of-ours, prose
 #show: page-of-ours
 
@@ -30,4 +30,8 @@
       #if resolution.owner != "" [\ #emph(resolution.owner)]
     ]
   ]
+]
+#for annex in content.annexes [
+  == #annex.heading
+  #for row in annex.numbers [#row.name: #row.value \ ]
 ]

@@ -1,12 +1,13 @@
 """Minutes as a document to be kept."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict
+from typing import Protocol
 from uuid import UUID
 
 from portal.core.wording import N_
 from portal.governance.meetings.queries.minutes import MinutedFollowUp, MinutedItem, ReadableMinutes
-from portal.models import BodyMeeting, BodyMeetingState, FollowUp, Presence, Resolution
+from portal.models import Actor, BodyMeeting, BodyMeetingState, FollowUp, Presence, Resolution
 from portal.platform import cluster, language
 from portal.platform.documents import write_pdf
 from portal.platform.language import localized_text, translate
@@ -17,12 +18,23 @@ HIDDEN = N_("You stepped out of this item. Its minutes are not for you.")
 STANDS = {BodyMeetingState.APPROVED: N_("Approved"), BodyMeetingState.HELD: N_("Being corrected")}
 
 
-def write_minutes(meeting: BodyMeeting, read: ReadableMinutes) -> bytes:
+class Annexes(Protocol):
+    """A provider of what stands after the items, each with a heading and named values."""
+
+    def __call__(self, meeting: BodyMeeting, *, actor: Actor) -> Iterable[Mapping[str, object]]:
+        """Return its annexes for this reader."""
+
+
+ANNEXES: list[Annexes] = []
+
+
+def write_minutes(meeting: BodyMeeting, read: ReadableMinutes, *, actor: Actor) -> bytes:
     """Write the minutes as one reader has them."""
     body = localized_text(meeting.body, "name")
     title = translate(N_("Minutes: %(title)s"), title=meeting.title)
-    return write_pdf("minutes", title, {**contents(meeting, read), "body": body},
-                     at=read.minutes.created_at)  # fmt: skip
+    annexes = [annex for subject in ANNEXES for annex in subject(meeting, actor=actor)]
+    content = {**contents(meeting, read), "body": body, "annexes": annexes}
+    return write_pdf("minutes", title, content, at=read.minutes.created_at)
 
 
 def contents(meeting: BodyMeeting, read: ReadableMinutes) -> Mapping[str, object]:

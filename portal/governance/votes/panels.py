@@ -6,8 +6,9 @@ from datetime import datetime
 from portal.core.hooks import hook_into
 from portal.governance import desk_query
 from portal.governance.bodies.panels import OF_BODY
+from portal.governance.meetings.documents import ANNEXES
 from portal.governance.meetings.panels import OF_MEETING
-from portal.governance.votes import desk_lines
+from portal.governance.votes import desk_lines, protocols
 from portal.governance.votes.queries import ballots as queries
 from portal.governance.votes.rules import ballots as rules
 from portal.models import Actor, Ballot, Body, BodyKind, BodyMeeting
@@ -42,7 +43,8 @@ def list_ballots(template: str, ballots: Sequence[Ballot], *, now: datetime) -> 
 
 
 def init_app() -> None:
-    """Put votes on desks, and on the pages of the assembly and its meetings."""
+    """Put votes on desks, on the pages of the assembly and its meetings, and into minutes."""
     desk_query.add(*desk_lines.PARTS)
     hook_into(OF_BODY, of_assembly)
     hook_into(OF_MEETING, of_meeting)
+    hook_into(ANNEXES, protocols.annexes_to_minutes)

@@ -7,10 +7,11 @@ from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.governance.votes.presentation import name_option
 from portal.governance.votes.queries import electorate
+from portal.governance.votes.queries.ballots import secret_ballots
 from portal.governance.votes.queries.results import Result, read_result
 from portal.governance.votes.rules import ballots as rules
 from portal.governance.votes.rules.results import Turnout
-from portal.models import Ballot, BallotKind, BallotState
+from portal.models import Actor, Ballot, BallotKind, BallotState, BodyMeeting
 from portal.platform import cluster, language
 from portal.platform.documents import write_pdf
 from portal.platform.language import localized_text, translate, translate_sentence
@@ -45,8 +46,31 @@ def write_protocol(ballot: Ballot, *, now: datetime) -> bytes:
     return write_pdf("report", title, content, at=ballot.certified_at or now)
 
 
+def annexes_to_minutes(meeting: BodyMeeting, *, actor: Actor) -> Iterator[Mapping[str, object]]:
+    """Yield the secret votes of a meeting, as their certified protocols have them."""
+    for ballot in secret_ballots(meeting, actor=actor):
+        turnout = electorate.turnout(ballot)
+        result = read_result(ballot, turnout) if ballot.certified_at else None
+        numbers = result_numbers(ballot, result, turnout) if result else []
+        if result and ballot.resolution:
+            numbers.append([translate(N_("Resolution")), ballot.resolution.number])
+        numbers.append([translate(N_("Certified by")), "; ".join(certifiers(ballot))])
+        title = localized_text(ballot, "title")
+        yield {
+            "heading": translate(N_("Secret vote: %(title)s"), title=title),
+            "numbers": [{"name": name, "value": value} for name, value in numbers],
+        }
+
+
 def result_part(ballot: Ballot, result: Result, turnout: Turnout) -> Mapping[str, object]:
     """Return the part with the numbers."""
+    numbers = result_numbers(ballot, result, turnout)
+    entries = [{"name": name, "value": value} for name, value in numbers]
+    return {"heading": translate(N_("Result")), "numbers": entries}
+
+
+def result_numbers(ballot: Ballot, result: Result, turnout: Turnout) -> list[list[str]]:
+    """Return what was counted and what came of it, each as a name and a value."""
     numbers = [[name_option(option), str(votes)] for option, votes in result.votes.items()]
     numbers += [
         [translate(N_("Votes cast")), str(turnout.used)],
@@ -67,8 +91,7 @@ def result_part(ballot: Ballot, result: Result, turnout: Turnout) -> Mapping[str
             numbers.append([translate(N_("Lots decide")), tied])
     if not turnout.is_quorate:
         numbers.append([translate(N_("Quorum")), translate(TOO_FEW)])
-    entries = [{"name": name, "value": value} for name, value in numbers]
-    return {"heading": translate(N_("Result")), "numbers": entries}
+    return numbers
 
 
 def voters_part(ballot: Ballot) -> Iterator[Mapping[str, object]]:

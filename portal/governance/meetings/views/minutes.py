@@ -158,8 +158,9 @@ def corrections(
 @sees(on=meeting_queries.meeting)
 def minutes_document(meeting: BodyMeeting) -> ResponseReturnValue:
     """Give the minutes as a document, without what its reader stepped out of."""
-    read = queries.readable_minutes(meeting, actor=current_actor())
-    response = Response(write_document(meeting, read), content_type="application/pdf")
+    actor = current_actor()
+    read = queries.readable_minutes(meeting, actor=actor)
+    response = Response(write_document(meeting, read, actor=actor), content_type="application/pdf")
     name = f"minutes-{day_of(meeting)}.pdf"
     response.headers.set("Content-Disposition", "attachment", filename=name)
     return response

@@ -5,6 +5,7 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import select
 
+from portal.governance.meetings import documents
 from portal.models import BallotState, BodyMeetingState, OutgoingMail, Presence, SeatRole
 from tests.factories.base import days
 from tests.support.statements import recorded_statements
@@ -114,3 +115,32 @@ def test_what_a_vote_replaces_says_so_in_the_search(browser, make):
     browser.fill("governance.enter_counts", counts, id=ballot.id)
     certify(browser, make, ballot)
     assert "Rent (replaced by " in browser.get("search.results", q="Rent").main.text
+
+
+def test_the_minutes_document_has_a_secret_vote_with_counts_once_certified(
+    browser, make, at, monkeypatch
+):
+    at(datetime(2027, 3, 11, 9, tzinfo=UTC))
+    make.voting_member()
+    times = {"opens_at": days(-1), "closes_at": days(-0.95), "record_on": days(-2).date()}
+    ballot = make.ballot(secret=True, **times)
+    meeting = make.BodyMeeting(body=ballot.body, starts_at=days(-1), state=BodyMeetingState.HELD)
+    make.AgendaItem(meeting=meeting, minutes_text="We voted.")
+    browser.sign_in(make.staff("membership"))
+    counts = {"used": "1", "votes_0": "1", "votes_1": "0", "votes_2": "0"}
+    browser.fill("governance.enter_counts", counts, id=ballot.id)
+    browser.press("governance.meeting", "Send the minutes", id=meeting.id)
+    printed, write_pdf = [], documents.write_pdf
+    monkeypatch.setattr(
+        documents, "write_pdf", lambda *of, at: printed.append(of[2]) or write_pdf(*of, at=at)
+    )
+    browser.get("governance.minutes_document", id=meeting.id)
+    certify(browser, make, ballot)
+    browser.get("governance.minutes_document", id=meeting.id)
+    [before], [after] = (each["annexes"] for each in printed)
+    assert before == {
+        "heading": "Secret vote: New statutes",
+        "numbers": [{"name": "Certified by", "value": "Nobody yet"}],
+    }
+    told = {row["name"]: row["value"] for row in after["numbers"]}
+    assert (told["In favour"], told["Result"], told["Resolution"]) == ("1", "Adopted", "2027-1")
