@@ -54,8 +54,8 @@ def acceptance_letters(delegate: Delegate) -> list[Letter]:
     return to_both(delegate, OWN[delegate.state], OF_OTHERS[delegate.state])
 
 
-def rejection_letters(delegate: Delegate) -> list[Letter]:
-    """Tell that somebody cannot come, and why."""
+def rejection_letters(delegate: Delegate, for_vacancy: Iterable[Person] = ()) -> list[Letter]:
+    """Tell that somebody cannot come, and why; also those asked who comes instead."""
     own = LetterTemplate(
         N_("We cannot give you a place at “%(event)s”"),
         (N_("You asked to come to “%(event)s”. We cannot approve it this time."), WHY, ASK),
@@ -64,7 +64,11 @@ def rejection_letters(delegate: Delegate) -> list[Letter]:
         N_("%(name)s cannot come to “%(event)s”"),
         (N_("We could not approve the registration of %(name)s for “%(event)s”."), WHY, ASK),
     )
-    return to_both(delegate, own, other, contact=name_contact(delegate.event))
+    contact = name_contact(delegate.event)
+    return [
+        *to_both(delegate, own, other, contact=contact),
+        *(to_representative(delegate, each, other, contact=contact) for each in for_vacancy),
+    ]
 
 
 def offer_letters(delegate: Delegate) -> list[Letter]:

@@ -94,7 +94,7 @@ def reject(
         delegate, "reject", reason=reason, by_language=by_language, actor=actor, now=now
     )
     record_action(DelegateAction.REJECTED, delegate, actor=actor, now=now, step=step, reason=reason)
-    mail.queue(*letters.rejection_letters(delegate))
+    mail.queue(*letters.rejection_letters(delegate, people_for_vacancy(delegate, now=now)))
 
 
 def accept(delegate: Delegate, *, actor: Actor, now: datetime) -> None:

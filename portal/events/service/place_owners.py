@@ -7,7 +7,7 @@ from sqlalchemy import exists, select, update
 
 from portal.events.audit_actions import DelegateAction
 from portal.events.mails.delegates import vacancy_letter
-from portal.events.queries.delegates import IS_VACANT
+from portal.events.queries.delegates import IS_VACANT, PASSED_ON
 from portal.events.queries.eligibility import is_of
 from portal.events.service.delegates import end, save_former_holder
 from portal.extensions import db
@@ -28,12 +28,13 @@ def claim_places(person: Person, *, now: datetime) -> None:
     """Give somebody the places of their addresses, those that are proven.
 
     The version grows, so that a colleague who is being put in their place at this moment is not
-    taken for them. What they gave up when they left a company stays the company's.
+    taken for them. What they gave up when they left a company stays the company's, until it
+    gives them the place again.
     """
     if person.verified_at is None or person.verified_at > now:
         return
     gave_up = exists().where(
-        FormerDelegate.delegate_id == Delegate.id, FormerDelegate.person_id == person.id
+        FormerDelegate.delegate_id == Delegate.id, FormerDelegate.person_id == person.id, ~PASSED_ON
     )
     proven = select(EmailAddress.address).where(
         EmailAddress.person_id == person.id, EmailAddress.verified_at.is_not(None)

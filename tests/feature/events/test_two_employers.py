@@ -6,7 +6,10 @@ import pytest
 from sqlalchemy import select
 
 from portal.events.mails.letters import link_token
-from portal.models import Affiliation, OutgoingMail, Registration
+from portal.events.service.place_owners import claim_places
+from portal.models import Affiliation, DelegateState, OutgoingMail, Registration
+from portal.platform.database import transaction
+from tests.factories import days
 
 
 @pytest.fixture
@@ -90,3 +93,28 @@ def test_who_never_signed_in_leaves_a_vacant_place_too(app, browser, session, ma
     browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)
     assert "vacant: has left the organisation" in browser.get("events.registrations").text
     browser.get("events.registration_by_link", token=token, expect=409)
+
+
+def test_a_place_that_is_given_back_is_hers_once_she_proves_the_address(
+    app, browser, session, left
+):
+    kari, place = left.kari, left.place
+    kari.verified_at = None
+    browser.fill(
+        "events.substitute", {"who": "", "name": kari.name, "email": kari.email}, id=place.id
+    )
+    assert place.person_id is None
+    kari.verified_at = days(-1)
+    session.commit()
+    with app.app_context(), transaction():
+        claim_places(kari, now=days(0))
+    session.rollback()
+    assert place.person_id == kari.id
+
+
+def test_the_company_hears_that_a_vacant_request_is_not_approved(browser, session, make, left):
+    left.place.state, other = DelegateState.REQUESTED, make.colleague(left.firm)
+    browser.sign_in(make.staff("events"))
+    browser.fill("events.reject", {"reason": "Nobody comes."}, id=left.place.id)
+    subject = session.scalar(select(OutgoingMail.subject).filter_by(recipient=other.email))
+    assert subject.startswith("Kari Nes cannot come")
