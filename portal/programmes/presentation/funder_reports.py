@@ -366,7 +366,10 @@ def describe_gaps(report: FunderReport) -> Sequence[str]:
     if numbers.get("answers.asked", 0) > numbers.get("answers.answered", 0):
         notes.append(translate(N_("Some requests for figures have no answer yet.")))
     if numbers.get("hours.by_one"):
-        notes.append(translate(N_("Some hours with mentors are not confirmed by both sides yet.")))
+        notes.append(
+            translate(N_("Some hours with mentors are confirmed by one side only, or were settled"
+                         " by staff."))
+        )  # fmt: skip
     if unknown := report.content.get("without_aid"):
         notes.append(
             translate(N_("Places whose worth nobody has entered: %(count)s. Their aid is missing in"

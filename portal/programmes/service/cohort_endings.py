@@ -40,13 +40,14 @@ from portal.programmes.audit_actions import (
 )
 from portal.programmes.mails import cohort_endings as letters
 from portal.programmes.mails import reviews as review_letters
-from portal.programmes.mails.interviews import with_talk_off
+from portal.programmes.mails.interviews import times_offered, with_talk_off
 from portal.programmes.queries import cohort_endings as queries
 from portal.programmes.queries import cohort_sessions as session_queries
 from portal.programmes.queries.applications import applicants_to_notify, live_application
 from portal.programmes.queries.cohorts import lock_cohort, why_it_joined
 from portal.programmes.queries.decisions import lock_pending_decision
 from portal.programmes.queries.figure_requests import CALL as CALL_REMINDER
+from portal.programmes.queries.interviews import free_times, taken_time
 from portal.programmes.queries.offers import lock_open_offer
 from portal.programmes.queries.reviews import reviewers_who_owe
 from portal.programmes.rules import cohort_endings as rules
@@ -393,6 +394,9 @@ def reinstate_application(
     audit.record(ApplicationAction.REINSTATED, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
     mail.queue(*letters.application_reinstated(application, people, reason=reason))
+    chooses = application.state is ApplicationState.IN_REVIEW and not taken_time(application)
+    if chooses and free_times(application, now=now):
+        mail.queue(*times_offered(application, people))
 
 
 def reinstate_call(

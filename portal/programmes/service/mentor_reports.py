@@ -156,8 +156,8 @@ def plan_agreed(session: MentorSession, due_on: date, *, actor: Actor, now: date
     if participation is None or session.state is not SessionState.HELD or not points:
         raise Refused(NOTHING_AGREED)
     require_in_cohort(participation)
-    for point in points:
-        words = MilestoneWords(title=point, due_on=due_on)
-        milestones.add(participation, words, actor=actor, now=now)
+    goals = [MilestoneWords(title=point, due_on=due_on) for point in points]
+    planned = [milestones.add(participation, words, actor=actor, now=now) for words in goals]
+    milestones.announce(planned, actor=actor, now=now)
     session.planned_at = now
     return len(points)

@@ -84,9 +84,15 @@ def plan_and_announce(
     lock(participation)
     is_new = queries.open_milestone(participation, **asdict(words)) is None
     milestone = plan(participation, words, actor=actor, now=now)
-    if is_new and not actor.belongs_to(participation.organisation_id):
+    if is_new:
+        announce([milestone], actor=actor, now=now)
+
+
+def announce(planned: Sequence[Milestone], *, actor: Actor, now: datetime) -> None:
+    """Tell a company of new milestones with one owner, unless it planned them itself."""
+    if not actor.belongs_to(planned[0].participation.organisation_id):
         db.session.flush()
-        mail.queue(*letters.new_milestones([milestone], people_to_notify(milestone, now=now)))
+        mail.queue(*letters.new_milestones(planned, people_to_notify(planned[0], now=now)))
 
 
 def add(

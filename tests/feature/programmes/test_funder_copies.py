@@ -179,7 +179,7 @@ def test_the_workbook_is_read_back_whole(app, browser, session, make, programme,
     assert method[1].endswith("Totals are told for three companies or more.")
     assert gap == [
         "Method and gaps",
-        "Some hours with mentors are not confirmed by both sides yet.",
+        "Some hours with mentors are confirmed by one side only, or were settled by staff.",
     ]
     assert {name: book[name] for name in LISTS} == LISTS
     head, *meanings = book["Code book"]

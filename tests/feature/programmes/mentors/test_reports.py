@@ -159,6 +159,8 @@ def test_what_was_agreed_becomes_milestones_once(browser, session, met, place, o
     assert [(each.title, each.due_on, each.participation_id) for each in made] == [
         ("Call ten shops", due, place.id), ("Write a price list", due, place.id),
     ]  # fmt: skip
+    to, subject = mails(session)[-1]
+    assert (to, "milestones" in subject) == (founder.email, True)
     browser.sign_in(founder)
     assert "These became milestones on" in browser.get("mentors.session", id=met.id).text
     again = {"due_on": due.isoformat()}

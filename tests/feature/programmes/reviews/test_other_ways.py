@@ -82,3 +82,19 @@ def test_a_released_reviewer_hears_of_it_if_they_owed_a_review(browser, session,
     [letter] = letters_to(session, owed.reviewer.person)
     assert "others take over" in letter
     assert letters_to(session, done.reviewer.person) == []
+
+
+def test_when_a_cohort_comes_back_an_applicant_is_asked_for_a_new_time(
+    browser, session, make, team, colleague, read
+):
+    read.stage.kind, cohort_id = "interview", read.stage.call.cohort_id
+    application = read("Alfa", 50.0)[0].application
+    founder = make.colleague(application.organisation, "administrator")
+    browser.sign_in(team)
+    browser.fill("programmes.interview_times", TIMES, id=read.stage.id)
+    session.scalars(select(InterviewTime)).first().application_id = application.id
+    browser.fill("programmes.end_cohort", {"reason": "No money."}, id=cohort_id, move="cancel")
+    before = len(letters_to(session, founder))
+    browser.sign_in(colleague)
+    browser.fill("programmes.reopen_cohort", {"reason": "A mistake."}, id=cohort_id)
+    assert sum("times for our talk" in text for text in letters_to(session, founder)[before:]) == 1
