@@ -331,8 +331,8 @@ def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datet
         if takes_room(earlier):
             role = earlier.role
             organisation_id = organisation_id or earlier.organisation_id
-            if earlier.ends_at:
-                first = language.day_of(earlier.ends_at, language.zone())
+            follows_at = earlier.ends_at or max(earlier.starts_at, now)
+            first = language.day_of(follows_at, language.zone())
         seats.vacate(earlier, SeatPeriod(first=first), actor=actor, now=now)
     days = SeatPeriod(first=first, last=last_day_of_term(body, first))
     if is_taken(body, role, days, now=now):

@@ -97,3 +97,14 @@ def test_who_leaves_their_company_hears_that_a_seat_to_come_is_gone(browser, ses
     browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)
     texts = session.scalars(select(OutgoingMail.text).filter_by(person_id=role.person_id))
     assert any("is taken back" in " ".join(text.split()) for text in texts)
+
+
+def test_an_incoming_chair_without_a_last_day_stays_so(browser, session, make, appoint, elect):
+    board, bo = make.Body(slug="board", term_months=None), make.Person(name="Bo")
+    appoint("Ada", role="chair", ends_on=str(days(30).date()))
+    [ada] = seats(session)
+    browser.fill("governance.hand_on_seat", {"email": bo.email}, id=ada.id)
+    elect(board, bo)
+    session.expire_all()
+    [his] = [seat for seat in seats(session) if seat.ends_at is None]
+    assert (his.person, his.role, his.starts_at) == (bo, SeatRole.CHAIR, ada.ends_at)
