@@ -170,11 +170,15 @@ def timeline_of(
     if with_organisation:
         concerned |= AuditEvent.organisation_id == id
     if with_organisation and internal:
-        parts = select(Organisation.id).where(Organisation.merged_into_id == id)
+        merged = select(Organisation.id).where(Organisation.merged_into_id == id)
         # Read first: beside OR, PostgreSQL uses no index for a subquery.
-        of_part = AuditEvent.organisation_id.in_(db.session.scalars(parts).all())
-        concerned |= of_part
-        for_whom = case((of_part, AuditEvent.organisation_id), else_=for_whom)
+        parts = db.session.scalars(merged).all()
+        of_part = AuditEvent.organisation_id.in_(parts)
+        on_part = (AuditEvent.subject_type == kind.__tablename__) & AuditEvent.subject_id.in_(parts)
+        concerned |= of_part | on_part
+        for_whom = case(
+            (of_part, AuditEvent.organisation_id), (on_part, AuditEvent.subject_id), else_=for_whom
+        )
     if only is not None:
         concerned &= only
     events = (

@@ -26,7 +26,8 @@ from portal.members.imports.queries import organisations_above
 from portal.members.imports.reader.values import Finding, RowValues, number_kind, read_rows
 from portal.members.imports.rules import OWN, is_own_matter
 from portal.members.imports.workflow import IMPORT
-from portal.members.memberships.service import applications, memberships, tier_requests
+from portal.members.memberships.service import applications, memberships
+from portal.members.memberships.service.immediate_changes import grant_requests
 from portal.members.organisations.service import affiliations, organisations
 from portal.models import (
     PORTAL,
@@ -48,7 +49,6 @@ from portal.models import (
 from portal.platform import audit
 from portal.platform.audit import About
 from portal.platform.auth.who import actor_of
-from portal.platform.cluster import today
 
 #: So many rows are written at once: a person who saves something meanwhile waits a moment for them.
 BATCH = 20
@@ -285,5 +285,5 @@ def close_what_was_asked(row: Membership, from_on: date, *, actor: Actor, now: d
     """Close the application, or the request to renew, that a list's new period answers."""
     applications.close_fulfilled(row, actor=actor, now=now)
     last = row.periods[-1]
-    if len(row.periods) > 1 and last.from_on == from_on and last.to_on > today(now=now):
-        tier_requests.close_fulfilled({row.id: last.tier_id}, actor=actor, now=now)
+    if len(row.periods) > 1 and last.from_on == from_on:
+        grant_requests(last, actor=actor, now=now)

@@ -11,6 +11,7 @@ from portal.core import clock
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
+from portal.members.memberships.service.immediate_changes import answer_application
 from portal.members.memberships.service.memberships import end_membership
 from portal.members.merges import cohorts, reference_rules, roles, voices, votes
 from portal.members.merges.mails import organisations_merged
@@ -138,7 +139,17 @@ def merge(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now:
     if duplicate.number and not survivor.number:
         move_number(survivor, duplicate)
     db.session.flush()
+    answer_applicant(survivor, actor=actor, now=now)
     signals.send(signals.ORGANISATION_MERGED, duplicate.id, now=now)
+
+
+def answer_applicant(survivor: Organisation, *, actor: Actor, now: datetime) -> None:
+    """Answer the survivor's application for membership, if the merge has made it a member."""
+    for membership in latest_memberships(survivor, day=today(now=now)):
+        db.session.refresh(membership)
+        if membership.periods:
+            last = membership.periods[-1]
+            answer_application(membership, (last.from_on, last.to_on), actor=actor, now=now)
 
 
 def revoke_invitations(duplicate: Organisation, *, actor: Actor, now: datetime) -> None:

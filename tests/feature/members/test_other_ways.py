@@ -70,3 +70,16 @@ def test_an_invitation_does_not_promise_to_end_the_earlier_holders_role(browser,
     both = {"email": "new@example.org", "ends": "y"}
     page = browser.fill("members.hand_over", both, slug=firm.slug, id=row.id, expect=422)
     assert "An invitation ends no role." in page.text
+
+
+def test_a_past_year_is_no_answer_to_the_request_to_renew(browser, session, make, office):
+    tier, fjord = make.MembershipTier(), make.Organisation()
+    year = {"from_on": date(2024, 1, 1), "to_on": date(2025, 1, 1)}
+    make.MembershipPeriod(membership=make.Membership(organisation=fjord), tier=tier, **year)
+    browser.sign_in(make.colleague(fjord))
+    asked = {"tier": str(tier.id), "takes": "next_period"}
+    browser.send("members.ask_about_membership", asked, slug=fjord.slug)
+    browser.sign_in(office)
+    start = {"tier": str(tier.id), "from_on": "2025-01-01", "to_on": "2025-12-31"}
+    browser.fill("members.start_membership", start, slug=fjord.slug)
+    assert session.scalar(select(TierRequest.state)) == "asked"

@@ -33,6 +33,7 @@ from portal.models import (
     MembershipStatus,
     MembershipTier,
     Organisation,
+    TierRequest,
     TierRequestTakes,
 )
 from portal.platform import cluster, mail
@@ -80,18 +81,24 @@ def answer_application(membership: Membership, span: Span, *, actor: Actor, now:
 
 def answer_request(period: MembershipPeriod, *, actor: Actor, now: datetime) -> bool:
     """Grant the request that a new period fulfils, and say so to the member; tell if any was."""
-    membership, tier_ids = period.membership, {period.membership_id: period.tier_id}
-    if period is not membership.periods[-1]:  # an earlier one is not what was asked for
-        return False
+    granted = grant_requests(period, actor=actor, now=now)
+    for request in granted:
+        note_return(period.membership, period.from_on, now=now)
+        announce_grant(request, period.from_on, now=now)
+    return bool(granted)
+
+
+def grant_requests(period: MembershipPeriod, *, actor: Actor, now: datetime) -> list[TierRequest]:
+    """Grant the requests that a new period fulfils: nobody asks for an earlier or a past one."""
+    day, tier_ids = cluster.today(now=now), {period.membership_id: period.tier_id}
+    if period is not period.membership.periods[-1] or period.to_on <= day:
+        return []
     granted = close_fulfilled(tier_ids, actor=actor, now=now)
-    if covers(period, cluster.today(now=now)):
+    if covers(period, day):
         for late in close_fulfilled(tier_ids, takes=TierRequestTakes.AT_ONCE, actor=actor, now=now):
             late.price_ore = None  # it was that of the period before
             granted.append(late)
-    for request in granted:
-        note_return(membership, period.from_on, now=now)
-        announce_grant(request, period.from_on, now=now)
-    return bool(granted)
+    return granted
 
 
 def renew_at_once(

@@ -16,6 +16,7 @@ from portal.members.organisations.rules import memberships
 from portal.models import (
     Actor,
     Affiliation,
+    EndReason,
     Field,
     Invitation,
     InvitationState,
@@ -190,12 +191,15 @@ def join_request(id: UUID, *, actor: Actor) -> JoinRequest:
 def running_first() -> Sequence[ColumnElement[Any]]:
     """Order an organisation's memberships: the first is the one that is shown and changed.
 
-    That is the one that runs, else the one to come, else the last that began.
+    That is the one that runs, else the one to come, else the last that began or was resigned from:
+    an exclusion, say, is taken back at the one that ran, not at the one that was to follow.
     """
     today, end = cluster.today(now=clock.now()), func.coalesce(Membership.ends_on, date.max)
     first = MembershipPeriod.from_on
     begun, lasts = Membership.periods.any((first <= today) & (first <= end)), end > today
-    order = lasts, begun, Membership.periods.any(), end, Membership.number
+    resigned = ~lasts & Membership.end_reason.is_not_distinct_from(EndReason.RESIGNED)
+    has_periods = Membership.periods.any()
+    order = lasts, begun | (resigned & has_periods), has_periods, end, begun, Membership.number
     return [each.desc() for each in order]
 
 

@@ -194,3 +194,24 @@ def test_an_exclusion_is_not_offered_once_the_membership_is_over(
     browser.sign_in(make.staff("membership"))
     page = browser.get("members.exclusion", id=session.scalar(select(Exclusion.id)))
     assert [button.text.strip() for button in page.select("main form button")] == ["Drop it"]
+
+
+def test_the_end_of_a_coming_one_is_taken_back_and_not_that_of_an_old_one(
+    browser, session, make, fjord, start_silver
+):
+    old = make.Membership(organisation=fjord, ends_on=date(2024, 1, 1), end_reason="resigned")
+    make.MembershipPeriod(membership=old, from_on=date(2023, 1, 1), to_on=date(2024, 1, 1))
+    start_silver("2026-08-01")
+    browser.fill("members.end_membership", {"reason": "resigned"}, slug=fjord.slug)
+    browser.press("members.membership", "Take back that it ends", slug=fjord.slug)
+    session.refresh(old)
+    assert (old.ends_on, shown(browser, fjord)[0]) == (date(2024, 1, 1), "Silver")
+
+
+@pytest.mark.both_databases
+def test_an_applicant_that_is_merged_with_a_member_has_its_answer(app, session, make, fjord, gold):
+    applicant = make.Organisation(confirmed_at=None)
+    row = make.MembershipApplication(organisation=applicant, tier=gold.periods[0].tier, sent=True)
+    merge_organisations(app, session, make, applicant, fjord)
+    session.expire_all()
+    assert (row.state, row.membership, bool(applicant.confirmed_at)) == ("approved", gold, True)
