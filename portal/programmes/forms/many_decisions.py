@@ -142,8 +142,8 @@ class ApproveTogetherForm(Form):
         _("Which do you approve?"),
         validators=[InputRequired(_("Tick at least one decision."))],
         invalid_choice_message=_(
-            "Meanwhile somebody reworded, approved or took back some of these, or the applicant"
-            " withdrew. Read what is still here, and tick what you agree to."
+            "Meanwhile somebody reworded, commented on, approved or took back some of these, or"
+            " the applicant withdrew. Read what is still here, and tick what you agree to."
         ),
     )
 

@@ -101,6 +101,16 @@ def lock_pending_decision(application: Application) -> ApplicationDecision | Non
     return db.session.scalar(statement.with_for_update().execution_options(populate_existing=True))
 
 
+def lock_drafted_decision(application_id: UUID) -> ApplicationDecision | None:
+    """Return the decision that waits for approval, locked, unless somebody is just answering it."""
+    drafted = select(ApplicationDecision).filter_by(
+        application_id=application_id, state=DecisionState.DRAFT
+    )
+    # Not waited for: whoever holds it may be about to lock the application's reviews.
+    locked = drafted.with_for_update(skip_locked=True)
+    return db.session.scalar(locked.execution_options(populate_existing=True))
+
+
 @dataclass(frozen=True)
 class ApprovedDecisions:
     """A call with the decisions that are approved and wait to be published together."""

@@ -50,8 +50,9 @@ OTHERS = Sentence(
        " publish.")
 )  # fmt: skip
 REWORDED = Sentence(
-    N_("The decision was reworded since you opened this page. Read it once more, then approve.")
-)
+    N_("The decision or a reviewer’s comment has changed since you opened this page. Read it once"
+       " more, then approve.")
+)  # fmt: skip
 LED_TO_PLACE = Sentence(N_("It led to a place. Take the company back into its cohort instead."))
 APPLIED_ANEW = Sentence(N_("The company has another application to this call. Assess that one."))
 LAST_STAGE = Sentence(N_("There is no stage after this one. Decide about the application."))

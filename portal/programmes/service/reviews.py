@@ -26,6 +26,7 @@ from portal.platform.versions import bump_version, require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.queries import reviews as queries
+from portal.programmes.queries.decisions import lock_drafted_decision
 from portal.programmes.rules import reviews as rules
 from portal.programmes.rules.assignment import LEFT
 from portal.programmes.rules.scores import review_score
@@ -160,6 +161,9 @@ def submit(review: Review, opinion: Opinion, *, actor: Actor, now: datetime) -> 
     db.session.add(
         SubmittedReview(review_id=review.id, submitted_at=now, score=review.score, scores=scores)
     )
+    is_for_applicant = any(each["shared"] and each["comment"] for each in scores.values())
+    if is_for_applicant and (decision := lock_drafted_decision(review.application_id)):
+        bump_version(decision)  # whoever has it open to approve has not read these words
     update_result(review.application_id, review.stage_id)
     record(ReviewAction.SUBMITTED, review, actor=actor, now=now)
 

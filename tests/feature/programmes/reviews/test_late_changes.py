@@ -190,3 +190,18 @@ def test_who_approves_reads_of_a_tie_and_of_a_review_without_a_score(
     browser.fill("programmes.accept_reviewing", ties, id=case.review.reviewer_id)
     browser.sign_in(colleague)
     assert "conflict of interest" in browser.get("programmes.approve_decision", id=decision.id).text
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(("comment", "status"), [("A weak team.", 422), ("", 302)])
+def test_a_comment_that_comes_while_the_decision_is_read_is_read_too(
+    browser, session, team, colleague, case, comment, status
+):
+    decision = turn_down(browser, session, team, case.application)
+    seen = {"edited_version": str(decision.version)}
+    case.score("2", comment)
+    browser.sign_in(colleague)
+    page = browser.send("programmes.approve_decision", seen, id=decision.id, expect=status)
+    if comment:
+        assert ("has changed since" in page.text, comment in page.text) == (True, True)
+    assert decision.state == ("draft" if comment else "approved")
