@@ -10,7 +10,7 @@ from datetime import datetime
 from portal.core.errors import Clash, Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.models import Actor, Answer, Application, Question
+from portal.models import Actor, Answer, Application, Question, StoredFile
 from portal.platform import audit, files
 from portal.platform.audit import About
 from portal.platform.files import Upload
@@ -64,10 +64,20 @@ def answer(
     changed = [each for each in inputs if is_changed(each, answers.get(each.key))]
     answerable = [each for each in questionnaire.questions if questionnaire.is_answerable(each)]
     check(changed, {question.key: question for question in answerable}, answers)
+    if application.reference is None:
+        replaced = {each.key: answers[each.key].value for each in changed if each.key in answers}
+        discard_uploads(application, queries.files_in(answerable, replaced).values())
     for each in changed:
         before = answers.get(each.key)
         answers[each.key] = save_answer(application, each, before, actor=actor, now=now)
     return answers
+
+
+def discard_uploads(draft: Application, replaced: Iterable[StoredFile]) -> None:
+    """Discard files of a draft, but for those that came with an earlier application's answers."""
+    for file in replaced:
+        if file.owner_id == draft.id and file.created_at >= draft.created_at:
+            files.discard(file)
 
 
 def is_changed(entry: AnswerInput, answer: Answer | None) -> bool:

@@ -6,7 +6,7 @@ import pytest
 from PIL import Image
 from sqlalchemy import select
 
-from portal.models import StoredFile
+from portal.models import Application, StoredFile
 from tests.support.browser import filled_in
 from tests.support.drafts import saved_answers
 
@@ -53,6 +53,23 @@ def test_a_file_is_kept_shown_replaced_and_removed(browser, session, make, call,
     assert saved_answers(session) == {"file": str(stored.id), "short": "A"}
     browser.fill("programmes.section", {"answer_file_remove": "y"}, id=draft.id, position=1)
     assert saved_answers(session) == {"file": None, "short": "A"}
+    assert session.scalars(select(StoredFile)).all() == []
+
+
+@pytest.mark.both_databases
+def test_a_replaced_file_goes_unless_an_earlier_application_has_it(
+    browser, session, make, call, draft, founder
+):
+    make.questions(call, "file")
+    browser.sign_in(founder)
+    for name in ("salaries.pdf", "budget.pdf"):
+        send_file(browser, draft, pdf(), name)
+    assert session.scalars(select(StoredFile.name)).all() == ["budget.pdf"]
+    browser.fill("programmes.withdraw", {"reason": "Not yet."}, id=draft.id)
+    browser.fill("programmes.begin", slug=call.slug)
+    again = session.scalars(select(Application).filter_by(state="draft")).one()
+    send_file(browser, again, pdf(), "better.pdf")
+    assert set(session.scalars(select(StoredFile.name))) == {"budget.pdf", "better.pdf"}
 
 
 NO_FILES_FOR_US = [
