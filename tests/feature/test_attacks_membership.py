@@ -91,8 +91,8 @@ def test_where_two_approve_no_page_lets_one_make_a_member(browser, session, make
     make.JoiningTerms(two_approve=True)
     browser.sign_in(make.staff("membership"))
     told = PERIOD | {"tier": str(tier.id)}
-    page = browser.send("members.start_membership", told, slug=firm.slug, expect=409)
-    assert "two people approve" in page.text
+    page = browser.send("members.start_membership", told, slug=firm.slug, expect=422)
+    assert "two people approve" in page.select_one("#tier-error").text
     assert session.scalars(select(Membership)).all() == []
 
 

@@ -2,7 +2,7 @@
 
 from datetime import date, datetime
 
-from portal.core.errors import Mistake, Refused
+from portal.core.errors import Mistake
 from portal.core.wording import N_, Sentence
 from portal.members.memberships.mails.applications import application_approved
 from portal.members.memberships.queries import terms, tier_requests
@@ -59,7 +59,7 @@ def start_at_once(
 ) -> Membership:
     """Make an organisation a member without an application: not where that takes two."""
     if terms.tier_requires_two(tier):
-        raise Refused(TWO)
+        raise Mistake("tier", TWO)
     span = {"from_on": from_on, "to_on": to_on}
     membership = start_membership(organisation, tier, **span, actor=actor, now=now)
     is_back = len(membership.periods) > 1
