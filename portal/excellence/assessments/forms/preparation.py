@@ -94,7 +94,7 @@ class ScoreForm(Edited, Form):
         self.last_time = last_time
         if last_time:
             self.own_note.data = last_time.own_note
-            if (last_time.own_points or 0) <= self.most:
+            if last_time.assessment.indicator_set.most_points == self.most:
                 self.own_points.data = last_time.own_points
 
     def validate_own_points(self, field: Field) -> None:

@@ -101,11 +101,11 @@ def score(id: UUID, position: int, *, actor: Actor) -> AssessmentScore:
     return present(db.session.scalar(query))
 
 
-def reported_score(score: AssessmentScore) -> AssessmentScore | None:
-    """Return what stands under the same number in the last assessment that has a result."""
+def reported_scores(assessment: Assessment) -> Sequence[AssessmentScore]:
+    """Return what was said in the last assessment before this one that has a result."""
     reported = (
         select(Assessment.id)
-        .where(Assessment.created_at < score.assessment.created_at)
+        .where(Assessment.created_at < assessment.created_at)
         .where(Assessment.state.in_((AssessmentState.PASSED, AssessmentState.FAILED)))
         .order_by(Assessment.created_at.desc())
         .limit(1)
@@ -113,13 +113,11 @@ def reported_score(score: AssessmentScore) -> AssessmentScore | None:
     query = (
         select(AssessmentScore)
         .join(AssessmentScore.indicator)
-        .where(
-            AssessmentScore.assessment_id == reported.scalar_subquery(),
-            Indicator.code == score.indicator.code,
-        )
+        .where(AssessmentScore.assessment_id == reported.scalar_subquery())
     )
-    whole = contains_eager(AssessmentScore.indicator), joinedload(AssessmentScore.assessment)
-    return db.session.scalar(query.options(*whole))
+    its_set = joinedload(AssessmentScore.assessment).joinedload(Assessment.indicator_set)
+    whole = query.options(contains_eager(AssessmentScore.indicator), its_set)
+    return db.session.scalars(whole).all()
 
 
 def score_under_way(indicator: Indicator) -> AssessmentScore | None:

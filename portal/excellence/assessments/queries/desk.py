@@ -127,7 +127,8 @@ def certificate_parts(*, now: datetime) -> Iterator[AnySelect]:
     )
     today = rules.own_day(now)
     over = Assessment.certificate_to < today
-    is_renewed = later.where(~over | Later.visit_starts_at.is_not(None))
+    is_alive = (Later.state != AssessmentState.PREPARING) | (Later.visit_ends_at > now)
+    is_renewed = later.where(case((Later.visit_ends_at.is_(None), ~over), else_=is_alive))
     renewable = or_(
         Assessment.renewable_to >= today,
         Assessment.renewable_to.is_(None)

@@ -64,7 +64,7 @@ def hand_on(earlier: Assessment, assessment: Assessment) -> None:
     for score in queries.scores(assessment):
         if before := earlier_scores.get(score.indicator):
             score.own_note = before.own_note
-            if (before.own_points or 0) <= assessment.indicator_set.most_points:
+            if earlier.indicator_set.most_points == assessment.indicator_set.most_points:
                 score.own_points = before.own_points
     for task in queries.tasks(earlier):
         if task.done_at is None and task.indicator and task.indicator.id in goes_on:

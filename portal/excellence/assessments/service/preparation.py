@@ -10,7 +10,7 @@ from portal.excellence.assessments import mails, policy, rules
 from portal.excellence.assessments.audit_actions import AssessmentAction
 from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.indicators.queries.records import colleagues
-from portal.excellence.indicators.service.plans import goes_on
+from portal.excellence.indicators.service.plans import successors
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -76,9 +76,12 @@ def previous_score(score: AssessmentScore) -> AssessmentScore | None:
     """Return the last assessment's score of the same indicator, while this one is empty."""
     if score.own_note or score.own_points is not None:
         return None
-    before = queries.reported_score(score)
-    has_content = before and (before.own_note or before.own_points is not None)
-    return before if before and has_content and goes_on(before.indicator, score.indicator) else None
+    reported = queries.reported_scores(score.assessment)
+    said = [each for each in reported if each.own_note or each.own_points is not None]
+    if not said:
+        return None
+    goes_on = successors(said[0].assessment.indicator_set, score.assessment.indicator_set)
+    return next((each for each in said if goes_on.get(each.indicator_id) is score.indicator), None)
 
 
 def without_offer(score: AssessmentScore, points: int | None, note: str) -> tuple[int | None, str]:

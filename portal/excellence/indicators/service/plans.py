@@ -42,14 +42,21 @@ def plan(rows: Sequence[SheetIndicator]) -> Sequence[PlannedIndicator]:
     """Find each row's predecessor in the newest set where name and unit are alike."""
     by_set = groupby(queries.every_indicator(), lambda each: each.set_id)
     sets = [list(own) for _id, own in by_set][::-1]
-    return [plan_row(row, sets) for row in rows]
+    names = {row.name.casefold() for row in rows}
+    return [plan_row(row, sets, names - {row.name.casefold()}) for row in rows]
 
 
-def plan_row(row: SheetIndicator, sets: Sequence[Sequence[Indicator]]) -> PlannedIndicator:
-    """Find one row's predecessor in sets that are ordered newest first."""
+def plan_row(
+    row: SheetIndicator, sets: Sequence[Sequence[Indicator]], other_names: set[str]
+) -> PlannedIndicator:
+    """Find one row's predecessor in sets that are ordered newest first.
+
+    One whose name another row has was renumbered, however alike this row is.
+    """
     numbered = [(each, own) for own in sets for each in own if each.code == row.code]
     renumbered = [each for own in sets for each in own if likeness(row.name, each) == SAME_NAME]
-    alike = [each for each, own in numbered if is_alike(row.name, each, own)] or renumbered
+    free = [(each, own) for each, own in numbered if not names_of(each) & other_names]
+    alike = [each for each, own in free if is_alike(row.name, each, own)] or renumbered
     for before in alike:
         if row.unit in (None, before.unit):
             return PlannedIndicator(row=with_unit(row, before), before=before, measured=True)
@@ -65,15 +72,21 @@ def plan_row(row: SheetIndicator, sets: Sequence[Sequence[Indicator]]) -> Planne
 def successors(earlier: IndicatorSet, later: IndicatorSet) -> Mapping[UUID, Indicator]:
     """Return what each indicator of a set is in a later one, by its id, if it is there."""
     by_code = {each.code: each for each in earlier.indicators}
-    pairs = ((by_code.get(each.code), each) for each in later.indicators)
-    same = {before.id: each for before, each in pairs if before and goes_on(before, each)}
+    by_name = {name: each for each in earlier.indicators for name in names_of(each)}
+    pairs = [(by_code[each.code], each) for each in later.indicators if each.code in by_code]
+    same = {before.id: each for before, each in pairs if names_of(before) & names_of(each)}
+    others = [each for each in later.indicators if each not in same.values()]
     renumbered = {
-        before.id: each
-        for each in later.indicators
-        for before in earlier.indicators
-        if each not in same.values() and likeness(each.name_en or each.name_nb, before) == SAME_NAME
+        by_name[name].id: each for each in others for name in names_of(each) & by_name.keys()
     }
-    return renumbered | same
+    unmatched = [(before, each) for before, each in pairs if each in others]
+    reworded = {before.id: each for before, each in unmatched if goes_on(before, each)}
+    return reworded | renumbered | same
+
+
+def names_of(indicator: Indicator) -> set[str]:
+    """Return what an indicator is called in each language, whatever its letter case."""
+    return {name.casefold() for name in (indicator.name_en, indicator.name_nb) if name}
 
 
 def goes_on(before: Indicator, later: Indicator) -> bool:
@@ -101,7 +114,7 @@ def likeness(name: str, indicator: Indicator) -> float:
     """Return the share of a name's word stems found in an indicator's, in either language."""
     stems = word_beginnings(name)
     names = indicator.name_en, indicator.name_nb
-    if name.casefold() in {each.casefold() for each in names}:
+    if name.casefold() in names_of(indicator):
         return SAME_NAME
     return max(len(stems & word_beginnings(each)) / max(len(stems), 1) for each in names)
 

@@ -3,6 +3,7 @@
 An earlier set stays: an assessment keeps the one that it is scored with.
 """
 
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
@@ -42,6 +43,8 @@ SCORED_UNIT = Sentence(
 OTHER_UNIT = N_("What the portal works out here has another unit: “%(unit)s”. Choose that.")
 USED = Sentence(N_("An assessment uses these indicators, so they stay."))
 FIRST = Sentence(N_("The portal began with these indicators, and others go on from them."))
+#: A number with its unit, which does not say from which side it passes.
+BARE_NUMBER = re.compile(r"[0-9][0-9.,]*\s?\S*")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -105,7 +108,8 @@ def make_indicator(planned: PlannedIndicator, *, language: str) -> Indicator:
     indicator.unit, indicator.minimum, indicator.unread = row.unit, row.minimum, row.unread
     if before and planned.measured:
         indicator.calculation, indicator.aim = before.calculation, before.aim
-        indicator.at_most = before.at_most and row.minimum is not None
+        is_bare = row.minimum is not None and BARE_NUMBER.fullmatch(row.wanted) is not None
+        indicator.at_most = before.at_most and is_bare
     return indicator
 
 
