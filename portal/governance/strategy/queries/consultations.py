@@ -336,10 +336,14 @@ def thought(id: UUID, *, actor: Actor | None) -> ConsultationAnswer:
     return present(db.session.scalar(query))
 
 
-def reviews_since(thought: ConsultationAnswer, strategy: Strategy) -> Sequence[StrategyReview]:
-    """Return the reviews of a version that were written after a thought came in."""
-    query = select(StrategyReview).where(
-        StrategyReview.strategy_id == strategy.id,
+def reviews_since(
+    thought: ConsultationAnswer, strategy: Strategy, *, actor: Actor | None
+) -> Sequence[StrategyReview]:
+    """Return the reviews written after a thought came in: of a version, also as it was amended."""
+    is_own = StrategyReview.strategy_id == strategy.id
+    of_its_years = StrategyReview.year.between(strategy.first_year, strategy.last_year)
+    query = StrategyReview.visible_to(actor).where(
+        is_own | of_its_years if strategy.state is StrategyState.REPLACED else is_own,
         StrategyReview.created_at > thought.response.sent_at,
     )
     return db.session.scalars(query.order_by(StrategyReview.year).limit(MOST_PARTS)).all()

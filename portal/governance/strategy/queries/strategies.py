@@ -1,7 +1,7 @@
 """Versions of the strategy, their actions with the figures of today, and reviews."""
 
 from collections.abc import Collection, Mapping, Sequence
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, exists, or_, select
@@ -154,11 +154,29 @@ def year_to_review(*, now: datetime) -> int:
     return year - 1 if db.session.scalar(select(waits_for_review(year - 1))) else year
 
 
-def latest_readings(actions: Collection[StrategyAction]) -> Mapping[UUID, StrategyReading]:
+def figures_until(strategy: Strategy) -> date:
+    """Return the last day whose figures are a version's, and not those of one for later years.
+
+    That is when the other was adopted, or the end of its first January, when last figures come in.
+    """
+    if strategy.state is not StrategyState.REPLACED:
+        return date.max
+    later = (
+        select(Strategy.first_year, Resolution.decided_on)
+        .join(Strategy.resolution)
+        .where(Strategy.state.in_(ONCE_IN_FORCE), Strategy.first_year > strategy.first_year)
+    )
+    ends = (max(date(year, 1, 31), adopted_on) for year, adopted_on in db.session.execute(later))
+    return min(ends, default=date.max)
+
+
+def latest_readings(
+    actions: Collection[StrategyAction], *, until: date = date.max
+) -> Mapping[UUID, StrategyReading]:
     """Return how far actions are, by the `history_id` that their readings belong to."""
     latest = (
         select(LaterReading.id)
-        .where(LaterReading.action_id == StrategyReading.action_id)
+        .where(LaterReading.action_id == StrategyReading.action_id, LaterReading.read_on <= until)
         .order_by(LaterReading.read_on.desc(), LaterReading.id.desc())
         .limit(1)
         .correlate(StrategyReading)

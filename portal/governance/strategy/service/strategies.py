@@ -41,7 +41,10 @@ from portal.platform.locks import lock
 from portal.platform.repeats import is_repeat
 from portal.platform.versions import require_version
 
-IN_USE = Sentence(N_("Thoughts from a consultation went into this. Let them go elsewhere first."))
+IN_USE = Sentence(
+    N_("Thoughts from a consultation went into this. Let them go elsewhere first. If their givers"
+       " were told, it stays here: reword it, or begin another version without it.")
+)  # fmt: skip
 WRITTEN_ALREADY = Sentence(N_("There is a review of this year already. Change that one."))
 EMPTY = Sentence(N_("Write at least one aim first."))
 NOT_ABOUT_IT = Sentence(
@@ -314,7 +317,16 @@ def adopt(strategy: Strategy, resolution: Resolution, *, actor: Actor, now: date
     if before:
         replaced = About(step=STRATEGY.make("replace", before, actor=actor, now=now))
         audit.record(StrategyAuditAction.REPLACED, before, actor=actor, now=now, about=replaced)
+        notify_new_owners(before, strategy, actor=actor)
     put_in_force(strategy, resolution, actor=actor, now=now)
+
+
+def notify_new_owners(before: Strategy, strategy: Strategy, *, actor: Actor) -> None:
+    """Tell those who take over an action with a new version: its last figure keeps desks quiet."""
+    owners = {each.history_id: each.owner_id for aim in before.aims for each in aim.actions}
+    for action in (each for aim in strategy.aims for each in aim.actions):
+        if action.owner_id not in (owners.get(action.history_id, action.owner_id), actor.id):
+            mail.queue(mails.handed_over(action, db.session.get_one(Person, action.owner_id)))
 
 
 def adopt_first(

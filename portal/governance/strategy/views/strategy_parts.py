@@ -75,11 +75,11 @@ def add_strategy_action(aim: StrategyAim, form: NewActionForm) -> ResponseReturn
 @sees(on=queries.action, public=True)
 def strategy_action(action: StrategyAction) -> ResponseReturnValue:
     """Show an action: how far it is, the history of its figure, and the thoughts behind it."""
-    actor = find_actor_if_known()
+    actor, until = find_actor_if_known(), queries.figures_until(action.aim.strategy)
     return render_template(
         "governance/strategy/action.html",
         action=action,
-        latest=queries.latest_readings([action]).get(action.history_id),
+        latest=queries.latest_readings([action], until=until).get(action.history_id),
         readings=queries.readings(action, request.args.get("mark")),
         thoughts=queries.thoughts_in(action, actor=actor),
         progress=rules.progress,

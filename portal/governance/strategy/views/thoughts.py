@@ -38,7 +38,7 @@ def consultation_thought(thought: ConsultationAnswer) -> ResponseReturnValue:
         thought=thought,
         aim=aim if readable else None,
         strategy=readable,
-        reviews=queries.reviews_since(thought, readable) if readable else (),
+        reviews=queries.reviews_since(thought, readable, actor=actor) if readable else (),
         too_late=readable is not None and rules.came_too_late(thought, readable),
         writes=actor is not None and policy.office(actor),
     )

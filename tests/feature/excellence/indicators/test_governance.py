@@ -233,3 +233,20 @@ def test_the_targets_of_the_former_strategy_count_until_the_new_one_has_one_due(
     assert read("targets_met") == (100, ["A fair"])
     coming.due_on = TODAY
     assert read("targets_met") == (0, [])
+
+
+@pytest.mark.both_databases
+def test_the_next_strategys_figures_do_not_undo_a_target_that_was_met(browser, make, read):
+    adopted = make.Resolution(decided_on=date(2021, 12, 1))
+    former = make.Strategy(first_year=2022, last_year=2025, state="replaced", resolution=adopted)
+    action = make.StrategyAction(aim__strategy=former, target=60_00, due_on=date(2025, 12, 31))
+    current = make.Strategy(first_year=2026, resolution__decided_on=date(2025, 12, 1))
+    make.StrategyAction(aim__strategy=current, first_id=action.id, due_on=date(2029, 12, 31))
+    for value, day in ((61_00, date(2026, 1, 31)), (25_00, date(2026, 2, 1))):
+        make.StrategyReading(action_id=action.id, value=value, read_on=day)
+    assert read("targets_met")[0] == 100
+    browser.sign_in(make.staff("membership"))
+    for strategy, figure in ((former, "61"), (current, "25")):
+        assert (
+            figure in browser.get("governance.strategy_version", id=strategy.id).main.text.split()
+        )

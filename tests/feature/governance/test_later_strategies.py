@@ -1,0 +1,53 @@
+"""What goes on when one version of the strategy replaces another."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import OutgoingMail, Strategy
+from tests.factories.base import days
+
+
+@pytest.fixture
+def action(make, browser):
+    browser.sign_in(make.staff("membership"))
+    year = days(0).year
+    strategy = make.Strategy(first_year=year - 1, last_year=year + 2)
+    return make.StrategyAction(aim__strategy=strategy, position=1)
+
+
+@pytest.fixture
+def amended(browser, session, action):
+    """Return a draft for the same years as the strategy in force."""
+    before = action.aim.strategy
+    years = {"first_year": str(before.first_year), "last_year": str(before.last_year)}
+    browser.fill("governance.begin_strategy", {"title_en": "Amended", **years})
+    return session.scalars(select(Strategy).filter_by(state="draft")).one()
+
+
+def adopt(browser, make, strategy):
+    resolution = make.Resolution(decided_on=days(0).date())
+    browser.fill("governance.adopt_strategy", {"resolution_id": str(resolution.id)}, id=strategy.id)
+
+
+@pytest.mark.parametrize("changes", [True, False])
+def test_only_a_new_owner_of_an_action_is_told(browser, session, make, amended, changes):
+    copy = amended.aims[0].actions[0]
+    if changes:
+        copy.owner = make.staff("editor")
+    adopt(browser, make, amended)
+    told = select(OutgoingMail.recipient).where(OutgoingMail.subject.startswith("You answer for"))
+    assert session.scalars(told).all() == ([copy.owner.email] if changes else [])
+
+
+def test_a_thought_is_followed_to_the_review_of_an_amended_version(browser, make, action, amended):
+    over = {"opens_on": days(-30).date(), "closes_on": days(-9).date()}
+    consultation = make.Consultation(state="answered", **over)
+    thought = make.ConsultationAnswer(
+        response=make.ConsultationResponse(consultation=consultation, sent_at=days(-10)),
+        question=make.ConsultationQuestion(consultation=consultation),
+        action_id=action.id, outcome="taken_up", reason_en="A good idea.",
+    )  # fmt: skip
+    adopt(browser, make, amended)
+    review = {"year": str(amended.first_year), "text_en": "Much was done."}
+    browser.fill("governance.write_review", review, id=amended.id)
+    assert "Much was done." in browser.get("governance.consultation_thought", id=thought.id).text
