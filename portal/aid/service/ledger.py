@@ -51,6 +51,9 @@ SAME = Sentence(
     N_("Just that is entered already: the same sum, for the same thing and day. If it was given"
        " once more, write what is different.")
 )  # fmt: skip
+SAME_NUMBER = Sentence(
+    N_("Just as many were granted today already. Grant another number, or wait until tomorrow.")
+)
 SAME_BACK = Sentence(
     N_("Just that was taken back today already. If you mean more of it, write what is different.")
 )
@@ -316,7 +319,7 @@ def require_new(
     purpose = text_columns("purpose", words.purpose)["purpose"]
     line = organisation.id, granted_on, value.amount, value.currency, purpose, words.grantor
     if words.key and line in queries.earlier_grant_keys(words.scheme, {organisation.id}):
-        raise Mistake("purpose", SAME)
+        raise Mistake("number", SAME_NUMBER) if words.part else Mistake("purpose", SAME)
 
 
 def write(

@@ -50,7 +50,7 @@ def introduction(mentoring: Mentoring, people: Iterable[Person]) -> Sequence[Let
 
 
 def end_notice(
-    mentoring: Mentoring, people: Iterable[Person], *, cancelled: bool
+    mentoring: Mentoring, people: Iterable[Person], *, cancelled: bool, has_another: bool
 ) -> Sequence[Letter]:
     """Tell both sides that a mentor follows a company no longer, and that times are cancelled."""
     booked = (N_("Times that you had booked are cancelled."),) if cancelled else ()
@@ -62,19 +62,20 @@ def end_notice(
     to_company = (
         N_("%(mentor)s is not your mentor any more"),
         (N_("%(mentor)s does not follow %(company)s in “%(cohort)s” any more."), *booked,
-         *describe_remaining_help(mentoring), N_("Your notes stay on the page.")),
+         *describe_remaining_help(mentoring, has_another=has_another),
+         N_("Your notes stay on the page.")),
     )  # fmt: skip
     return letters(mentoring, people, to_mentor=to_mentor, to_company=to_company)
 
 
-def describe_remaining_help(mentoring: Mentoring) -> Sequence[str | Link]:
+def describe_remaining_help(mentoring: Mentoring, *, has_another: bool) -> Sequence[str | Link]:
     """Say how a company that takes part still finds help: its mentor may have stopped for good."""
     if not mentoring.participation.is_present:
         return ()
-    stopped = mentoring.mentor.ended_on is not None
+    is_alone = mentoring.mentor.ended_on is not None and not has_another
     looking = N_("We look for another mentor for you. Until then, you can book a time with others.")
     book = Sentence(N_("Book a time with one of our mentors"))
-    return (*((looking,) if stopped else ()), (book, mail.link("/mentors")))
+    return (*((looking,) if is_alone else ()), (book, mail.link("/mentors")))
 
 
 def absence_notice(mentoring: Mentoring, people: Iterable[Person]) -> Sequence[Letter]:

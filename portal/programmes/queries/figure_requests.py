@@ -238,6 +238,17 @@ def earlier_requests(place: Participation | Application) -> Sequence[ResultRow]:
     return db.session.execute(statement).all()
 
 
+def was_reached_since(organisation_id: UUID, day: date) -> bool:
+    """Tell whether a company has answered about a later day, for whichever place."""
+    later = exists().where(
+        FigureRequest.organisation_id == organisation_id,
+        FigureRequest.as_of > day,
+        FigureRequest.answered_at.is_not(None),
+        FigureRequest.fate.is_distinct_from(CompanyFate.UNREACHABLE),
+    )
+    return bool(db.session.scalar(select(later)))
+
+
 def end_reported_elsewhere(place: Participation | Application) -> CompanyFate | None:
     """Return that a company closed or was sold, if its last answer since it joined says so.
 

@@ -39,7 +39,7 @@ from portal.programmes.queries.mentors import GOES_ON, IS_MENTOR
 from portal.programmes.queries.programmes import is_up_to
 from portal.programmes.rules.mentors import DAYS_OF_A_MONTH
 
-LaterMentoring = aliased(Mentoring)
+OtherMentoring = aliased(Mentoring)
 #: Both sides find an hour on their own desks at once; staff hear of it after so long.
 ESCALATE_AFTER = timedelta(days=7)
 #: Staff read for so long that a mentor stopped, unless the companies have another one before.
@@ -149,17 +149,16 @@ def select_absent_mentors(actor: Actor, *, now: datetime) -> AnySelect | None:
 
 
 def stopped_lately(*, now: datetime) -> ColumnElement[bool]:
-    """Return what is true of a company whose mentor stopped, and that got no other one since."""
-    replaced = exists().where(
-        LaterMentoring.participation_id == Participation.id,
-        LaterMentoring.began_on >= Mentor.ended_on,
-        LaterMentoring.ended_on.is_(None),
+    """Return what is true of a company whose mentor stopped, and that has no other one."""
+    has_another = exists().where(
+        OtherMentoring.participation_id == Participation.id,
+        OtherMentoring.ended_on.is_(None),
     )
     return and_(
         Mentor.ended_on > today(now=now) - NOTICE_PERIOD,
         Mentoring.ended_on == Mentor.ended_on,
         Participation.left_on.is_(None),
-        ~replaced,
+        ~has_another,
     )
 
 

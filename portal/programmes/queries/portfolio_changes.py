@@ -65,6 +65,7 @@ from portal.programmes.rules.portfolio import FigureAnswer, StartAndNow
 from portal.programmes.rules.register_figures import TURNOVER, accounts_year
 
 First, Last, Start, Told = (aliased(FigureRequest) for _ in range(4))
+EarlierPlace = aliased(Participation)
 
 
 def select_companies(scope: Scope, *, actor: Actor) -> Subquery:
@@ -112,14 +113,26 @@ def newest(requests: Select[UUID]) -> ScalarSelect[UUID]:
     return backwards.limit(1).scalar_subquery()
 
 
-def came_to_nothing() -> ColumnElement[bool]:
-    """Return what is true of a place whose cohort was cancelled with no answer after its start."""
+def came_to_nothing(scope: Scope, *, until: date) -> ColumnElement[bool]:
+    """Return what is true of a place in a cancelled cohort whose figures give way to earlier ones.
+
+    It has no answer after its start, or an earlier place has since been told about those months.
+    """
     told = exists().where(
         Told.participation_id == Participation.id,
         Told.moment != FigureMoment.START,
         Told.answered_at.is_not(None),
     )
-    return and_(Participation.cohort.has(Cohort.state == CohortState.CANCELLED), ~told)
+    overtaken = exists().where(
+        Told.participation_id == EarlierPlace.id,
+        EarlierPlace.id.in_(select_participations(scope).correlate(None)),
+        EarlierPlace.organisation_id == Participation.organisation_id,
+        EarlierPlace.joined_on < Participation.joined_on,
+        Told.answered_at.is_not(None),
+        Told.as_of.between(Participation.left_on, until),
+    )
+    is_cancelled = Participation.cohort.has(Cohort.state == CohortState.CANCELLED)
+    return and_(is_cancelled, ~told | overtaken)
 
 
 def select_comparable_requests(scope: Scope, company: FromClause, *, until: date) -> Select[UUID]:
@@ -131,13 +144,14 @@ def select_comparable_requests(scope: Scope, company: FromClause, *, until: date
     requests = select_requests(scope, company).where(FigureRequest.as_of <= until)
     if isinstance(scope, Cohort):
         return requests
+    places = select_participations(scope).where(~came_to_nothing(scope, until=until))
     last_start = (
         select(Start.participation_id)
         .where(
             Start.organisation_id == FigureRequest.organisation_id,
             Start.moment == FigureMoment.START,
             ~is_withdrawn(Start),
-            Start.participation_id.in_(select_participations(scope).where(~came_to_nothing())),
+            Start.participation_id.in_(places),
             tuple_(Start.as_of, Start.id) < tuple_(FigureRequest.as_of, FigureRequest.id),
         )
         .order_by(Start.as_of.desc(), Start.id.desc())

@@ -90,7 +90,10 @@ def ask(
     """
     earlier, plan = queries.earlier_requests(place), queries.plan_of(programme_id)
     due = times.find_due(when, plan, earlier, today=today(now=now))
-    is_unreachable = bool(earlier) and earlier[-1].fate is CompanyFate.UNREACHABLE
+    was_unreachable = bool(earlier) and earlier[-1].fate is CompanyFate.UNREACHABLE
+    is_unreachable = was_unreachable and not queries.was_reached_since(
+        place.organisation_id, earlier[-1].as_of
+    )
     if due is None or (is_unreachable and not may_be_looked_up(place.organisation)):
         return None
     company_state = (

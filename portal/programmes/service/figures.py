@@ -1,9 +1,13 @@
 """Whether an applicant may be asked for figures later: agreed to at sending, and taken back."""
 
+from collections.abc import Sequence
 from datetime import datetime
 
+from sqlalchemy import select
+
 from portal.core.errors import NotAllowed
-from portal.models import Actor, Application
+from portal.extensions import db
+from portal.models import Actor, Application, Call
 from portal.platform import audit
 from portal.platform.audit import About
 from portal.platform.locks import lock
@@ -24,9 +28,22 @@ def agree(application: Application, *, actor: Actor, now: datetime) -> None:
 
 
 def take_back(application: Application, *, actor: Actor, now: datetime) -> None:
-    """Withdraw the consent, and remove a contact that was retained only for it."""
+    """Withdraw the consent for a programme: else another application to it would go on asking."""
     if not policy.binds(actor, application):
         raise NotAllowed
+    for each in applications_to_programme(application):
+        withdraw_consent(each, actor=actor, now=now)
+
+
+def applications_to_programme(application: Application) -> Sequence[Application]:
+    """Return a company's applications to the programme of one of them, in the order of locking."""
+    theirs = select(Application).filter_by(organisation_id=application.organisation_id)
+    same = theirs.join(Application.call).where(Call.programme_id == application.call.programme_id)
+    return db.session.scalars(same.order_by(Application.id)).all()
+
+
+def withdraw_consent(application: Application, *, actor: Actor, now: datetime) -> None:
+    """Withdraw the consent of one application, and remove a contact that was kept only for it."""
     lock(application)
     if application.figures_agreed_at is not None:
         application.figures_agreed_at = None

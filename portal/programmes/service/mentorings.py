@@ -136,7 +136,10 @@ def end(mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
     cancelled = mentor_sessions.cancel_together(mentoring, actor=actor, now=now)
     record(MentorAction.FINISHED, mentoring, actor=actor, now=now)
     both = people_of_mentoring(mentoring, now=now)
-    mail.queue(*letters.end_notice(mentoring, both, cancelled=cancelled > 0))
+    others = queries.open_mentorings(Mentoring.participation_id == mentoring.participation_id)
+    mail.queue(
+        *letters.end_notice(mentoring, both, cancelled=cancelled > 0, has_another=bool(others))
+    )
 
 
 def resume(mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:

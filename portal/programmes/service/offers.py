@@ -44,6 +44,9 @@ NO_SECOND_PLACE = N_(
     "%(applicant)s takes part in this cohort already, or did, and can be offered no second place."
     " Nothing was done."
 )
+NO_SECOND_OFFER = N_(
+    "%(applicant)s has an offer for this cohort already, by another call. Nothing was done."
+)
 IN_IT_ALREADY = Sentence(N_("This company is in the cohort already, or was."))
 
 
@@ -56,6 +59,8 @@ def make_offer(
     if agreement is None:
         raise Refused(NO_AGREEMENT)
     require_no_place(application)
+    if cohort_queries.has_open_offer(call.cohort_id, application.organisation_id):
+        raise Refused(Sentence(NO_SECOND_OFFER, {"applicant": application.applicant_name}))
     places.take(call.cohort_id)
     offer = Offer(
         application=application,

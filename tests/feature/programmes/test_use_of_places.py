@@ -377,3 +377,10 @@ def test_a_place_that_was_entered_as_no_aid_gets_its_worth_after_all(
     browser.fill("aid.take_back", {"reason": "A zero too many."}, id=wrong)
     browser.send("aid.enter_earlier", line | {"amount": "5000"}, slug="fjordlyd")
     assert ledger_lines(session) == [0, 50000_00, -50000_00, 5000_00]
+
+
+def test_as_many_hours_again_on_one_day_are_refused_at_the_number(browser, place):
+    two = {"number": "2", "declared": "y"}
+    browser.fill("programmes.grant_hours", two, id=place.id)
+    page = browser.fill("programmes.grant_hours", two, id=place.id, expect=422)
+    assert "Grant another number" in page.select_one("#number-error").text

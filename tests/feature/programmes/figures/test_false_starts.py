@@ -3,9 +3,10 @@
 from datetime import date
 
 import pytest
+from sqlalchemy import select
 
 from portal.core import clock
-from portal.models import CohortState, ParticipationState
+from portal.models import CohortState, FigureRequest, ParticipationState
 from tests.feature.programmes.figures.request_steps import newest_link
 
 
@@ -106,3 +107,55 @@ def test_what_was_told_in_a_cohort_stays_when_it_is_cancelled(
     second_place.cohort.state = CohortState.CANCELLED
     session.commit()
     assert "800,000" in portfolio()
+
+
+@pytest.mark.both_databases
+def test_the_first_place_is_followed_again_after_a_cancelled_second(
+    browser, team, second_place, answer, portfolio
+):
+    second_place.state = ParticipationState.ACTIVE
+    answer((2027, 3, 2), jobs=5, grants=0)
+    answer((2027, 8, 1), jobs=6, grants=700_000)
+    browser.sign_in(team, now=clock.now())
+    ending = {"reason": "No money.", f"company_{second_place.id.hex}": "finishes"}
+    browser.fill("programmes.end_cohort", ending, id=second_place.cohort_id, move="cancel")
+    assert "800,000" in portfolio()
+    answer((2027, 8, 31), jobs=8, grants=750_000)  # of a whole year, with the 700,000
+    assert "850,000" in portfolio()
+
+
+def test_a_company_that_came_back_is_not_unreachable_any_more(
+    browser, session, team, place, answer, join, portfolio, later, run_jobs
+):
+    answer((2026, 3, 2), jobs=2, grants=0)
+    later(2026, 8, 31)
+    run_jobs()
+    place.state, place.left_on = ParticipationState.GRADUATED, date(2026, 8, 31)
+    end = session.scalars(select(FigureRequest).filter_by(moment="end")).one()
+    browser.sign_in(team, now=clock.now())
+    browser.fill(
+        "programmes.enter_figures", {"fate": "unreachable", "source_note": "Phone"}, id=end.id
+    )
+    join(date(2027, 3, 1), date(2027, 8, 1), ParticipationState.ACTIVE)
+    answer((2027, 3, 2), jobs=5, grants=0)
+    answer((2027, 8, 1), jobs=9, grants=0)
+    later(2027, 8, 31)
+    run_jobs()
+    assert "2 → 9 jobs" in portfolio()
+
+
+def test_consent_that_is_taken_back_ends_the_letters_of_an_earlier_application(
+    browser, session, make, company, founder, cohort, later, run_jobs
+):
+    for day in ((2026, 4, 1), (2026, 10, 1)):
+        later(*day)
+        newest = make.Application(
+            call=make.Call(closed=True, cohort=make.Cohort(programme=cohort.programme)),
+            organisation=company, lead_id=founder.id, sent=True, state="unsuccessful",
+            figures_agreed_at=clock.now(),
+        )  # fmt: skip
+    browser.sign_in(founder, now=clock.now())
+    browser.send("programmes.take_back_figures", id=newest.id)
+    later(2027, 4, 2)
+    run_jobs()
+    assert session.scalars(select(FigureRequest)).all() == []

@@ -172,3 +172,17 @@ def test_a_former_mentor_is_led_back_to_the_desk(browser, mentoring, mentor, ola
     assert (
         browser.get("mentors.mentoring", id=mentoring.id).select_one(".above a")["href"] == "/desk"
     )
+
+
+@pytest.mark.parametrize("has_another", [True, False])
+def test_another_mentor_is_looked_for_only_where_none_is_left(
+    browser, session, make, team, place, founder, mentor, mentoring, has_another
+):
+    if has_another:
+        make.Mentoring(mentor=make.Mentor(), participation=place, began_on=days(-5).date())
+    browser.sign_in(team)
+    browser.send("mentors.end", id=mentor.id)
+    letter = session.scalar(select(OutgoingMail.text).filter_by(recipient=founder.email))
+    desk = browser.get("site.desk").text
+    looks = "We look for another" in letter, "Find them another mentor" in desk
+    assert looks == (not has_another,) * 2

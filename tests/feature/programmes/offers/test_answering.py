@@ -211,3 +211,15 @@ def test_nobody_signs_another_agreement_than_they_read(
     assert "agrees" not in again
     browser.send("programmes.accept_offer", again | {"agrees": "y"}, id=application.id)
     assert new.state is OfferState.ACCEPTED
+
+
+def test_a_company_with_an_offer_gets_no_second_by_another_call(
+    browser, make, team, offer, company
+):
+    call = make.Call(cohort=offer.application.call.cohort, closed=True)
+    waiting = make.Application(
+        call=call, organisation=company, sent=True, state="waitlisted", waiting_rank=1
+    )
+    browser.sign_in(team)
+    page = browser.fill("programmes.promote", id=waiting.id, expect=409)
+    assert ("has an offer for this cohort already" in page.text, call.cohort.held) == (True, 1)
