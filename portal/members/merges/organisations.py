@@ -11,7 +11,6 @@ from portal.core import clock
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.members.memberships.service.immediate_changes import answer_application
 from portal.members.memberships.service.memberships import end_membership
 from portal.members.merges import cohorts, reference_rules, roles, voices, votes
 from portal.members.merges.mails import organisations_merged
@@ -58,6 +57,10 @@ APPLIES = Sentence(
     N_("The one that would become a part of the other is applying for membership. Decide that or"
        " have it taken back first.")
 )  # fmt: skip
+APPLIES_BESIDE_MEMBER = Sentence(
+    N_("The one that is kept is applying for membership, and the other is a member. Decide that or"
+       " have it taken back first.")
+)  # fmt: skip
 FURTHER = Sentence(
     N_("Both apply to the same call, and the application that would end has an offer, or is the"
        " only one that was sent. Have the offer answered, or the draft sent or withdrawn, first.")
@@ -78,12 +81,7 @@ class Outcome(StrEnum):
 
 def check(survivor: Organisation, duplicate: Organisation) -> None:
     """Refuse what cannot be brought together now."""
-    applies = select(MembershipApplication.id).where(
-        MembershipApplication.organisation_id == duplicate.id,
-        MembershipApplication.state.in_(OPEN_JOINING),
-    )
-    if db.session.scalar(applies.limit(1)):
-        raise Refused(APPLIES)
+    require_no_applicant(survivor, duplicate)
     drafted = select(Application.call_id).filter_by(
         organisation_id=survivor.id, state=ApplicationState.DRAFT
     )
@@ -92,6 +90,21 @@ def check(survivor: Organisation, duplicate: Organisation) -> None:
     if db.session.scalar(select_ending_applications(survivor, duplicate).where(further).limit(1)):
         raise Refused(FURTHER)
     cohorts.check(survivor, duplicate)
+
+
+def require_no_applicant(survivor: Organisation, duplicate: Organisation) -> None:
+    """Refuse a merge after which nobody could answer an application for membership."""
+    applies = select(MembershipApplication.id).where(MembershipApplication.state.in_(OPEN_JOINING))
+    if db.session.scalar(applies.filter_by(organisation_id=duplicate.id).limit(1)):
+        raise Refused(APPLIES)
+    sent, day = (
+        applies.where(MembershipApplication.submitted_at.is_not(None)),
+        today(now=clock.now()),
+    )
+    if db.session.scalar(sent.filter_by(organisation_id=survivor.id).limit(1)) and any(
+        lasts_until(each, day) > day for each in latest_memberships(duplicate, day=day)
+    ):
+        raise Refused(APPLIES_BESIDE_MEMBER)
 
 
 def select_ending_applications(survivor: Organisation, duplicate: Organisation) -> Select[UUID]:
@@ -139,17 +152,7 @@ def merge(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now:
     if duplicate.number and not survivor.number:
         move_number(survivor, duplicate)
     db.session.flush()
-    answer_applicant(survivor, actor=actor, now=now)
     signals.send(signals.ORGANISATION_MERGED, duplicate.id, now=now)
-
-
-def answer_applicant(survivor: Organisation, *, actor: Actor, now: datetime) -> None:
-    """Answer the survivor's application for membership, if the merge has made it a member."""
-    for membership in latest_memberships(survivor, day=today(now=now)):
-        db.session.refresh(membership)
-        if membership.periods:
-            last = membership.periods[-1]
-            answer_application(membership, (last.from_on, last.to_on), actor=actor, now=now)
 
 
 def revoke_invitations(duplicate: Organisation, *, actor: Actor, now: datetime) -> None:

@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 from sqlalchemy import select, update
 
+from portal.core.errors import Refused
 from portal.members.memberships import jobs
 from portal.models import (
     EndReason,
@@ -208,10 +209,14 @@ def test_the_end_of_a_coming_one_is_taken_back_and_not_that_of_an_old_one(
     assert (old.ends_on, shown(browser, fjord)[0]) == (date(2024, 1, 1), "Silver")
 
 
-@pytest.mark.both_databases
-def test_an_applicant_that_is_merged_with_a_member_has_its_answer(app, session, make, fjord, gold):
-    applicant = make.Organisation(confirmed_at=None)
-    row = make.MembershipApplication(organisation=applicant, tier=gold.periods[0].tier, sent=True)
+def test_an_applicant_is_not_merged_with_a_member_before_its_answer(
+    app, session, make, fjord, gold
+):
+    applicant = make.Organisation()
+    row = make.MembershipApplication(organisation=applicant, sent=True)
+    with pytest.raises(Refused, match="is applying for membership, and the other is a member"):
+        merge_organisations(app, session, make, applicant, fjord)
+    gold.ends_on = date(2026, 4, 1)
     merge_organisations(app, session, make, applicant, fjord)
     session.expire_all()
-    assert (row.state, row.membership, bool(applicant.confirmed_at)) == ("approved", gold, True)
+    assert (row.state, fjord.merged_into_id) == ("submitted", applicant.id)
