@@ -9,7 +9,7 @@ from portal.core.dates import months_after
 from portal.core.wording import N_, Bilingual
 from portal.extensions import db
 from portal.governance.strategy.presentation import half_up
-from portal.governance.strategy.queries.strategies import figures_until
+from portal.governance.strategy.queries.strategies import counts_for
 from portal.models import (
     Ballot,
     BallotState,
@@ -227,7 +227,8 @@ def actions_of(
     read = select(StrategyReading).where(
         StrategyReading.action_id.in_([action.history_id for action in plan_actions]),
         StrategyReading.value.is_not(None),
-        StrategyReading.read_on <= min(at.today, figures_until(strategy)),
+        StrategyReading.read_on <= at.today,
+        counts_for(strategy, StrategyReading),
     )
     in_order = read.order_by(StrategyReading.read_on, StrategyReading.id)
     last = {reading.action_id: reading for reading in db.session.scalars(in_order)}

@@ -86,16 +86,15 @@ class ScoreForm(Edited, Form):
             "From 0 to %(most)s. It stays among you: the experts give their own.", most=form.most
         )
         if not form.is_submitted():
-            form.offer(preparation.previous_score(score))
+            form.offer(score)
         return form
 
-    def offer(self, last_time: AssessmentScore | None) -> None:
+    def offer(self, score: AssessmentScore) -> None:
         """Fill in what was said last time; it counts once somebody saves it."""
-        self.last_time = last_time
-        if last_time:
-            self.own_note.data = last_time.own_note
-            if last_time.assessment.indicator_set.most_points == self.most:
-                self.own_points.data = last_time.own_points
+        self.last_time = preparation.previous_score(score)
+        if self.last_time:
+            answer = preparation.offered_answer(self.last_time, score)
+            self.own_points.data, self.own_note.data = answer
 
     def validate_own_points(self, field: Field) -> None:
         """Require a number on the scale."""

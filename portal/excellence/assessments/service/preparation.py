@@ -84,10 +84,16 @@ def previous_score(score: AssessmentScore) -> AssessmentScore | None:
     return next((each for each in said if goes_on.get(each.indicator_id) is score.indicator), None)
 
 
+def offered_answer(previous: AssessmentScore, score: AssessmentScore) -> tuple[int | None, str]:
+    """Return the points and the note that are filled in from last time; points keep their scale."""
+    scales = {each.assessment.indicator_set.most_points for each in (previous, score)}
+    return previous.own_points if len(scales) == 1 else None, previous.own_note
+
+
 def without_offer(score: AssessmentScore, points: int | None, note: str) -> tuple[int | None, str]:
     """Leave out an answer that was filled in from last time, if nobody changed any of it."""
     previous = previous_score(score)
-    is_untouched = previous and (points, note) == (previous.own_points, previous.own_note)
+    is_untouched = previous and (points, note) == offered_answer(previous, score)
     return (None, "") if is_untouched else (points, note)
 
 

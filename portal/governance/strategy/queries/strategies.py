@@ -1,10 +1,10 @@
 """Versions of the strategy, their actions with the figures of today, and reviews."""
 
 from collections.abc import Collection, Mapping, Sequence
-from datetime import date, datetime, timedelta
+from datetime import datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, exists, or_, select
+from sqlalchemy import ColumnElement, Select, exists, extract, or_, select, true
 from sqlalchemy.orm import aliased, joinedload, selectinload
 
 from portal.core.errors import present
@@ -154,29 +154,34 @@ def year_to_review(*, now: datetime) -> int:
     return year - 1 if db.session.scalar(select(waits_for_review(year - 1))) else year
 
 
-def figures_until(strategy: Strategy) -> date:
-    """Return the last day whose figures are a version's, and not those of one for later years.
+def counts_for(strategy: Strategy, reading: type[StrategyReading]) -> ColumnElement[bool]:
+    """Return what is true of a version's own figures, and not of those of one for later years.
 
-    That is when the other was adopted, or the end of its first January, when last figures come in.
+    These begin when the other was adopted, but not in its first January: last figures come in then.
     """
     if strategy.state is not StrategyState.REPLACED:
-        return date.max
-    later = (
-        select(Strategy.first_year, Resolution.decided_on)
+        return true()
+    month = extract("year", reading.read_on) * 100 + extract("month", reading.read_on)
+    adopted_on = present(strategy.resolution).decided_on
+    going_on = (
+        select(StrategyAction.id)
+        .join(StrategyAction.aim)
+        .join(StrategyAim.strategy)
         .join(Strategy.resolution)
-        .where(Strategy.state.in_(ONCE_IN_FORCE), Strategy.first_year > strategy.first_year)
+        .where(StrategyAction.first_id == reading.action_id, Strategy.state.in_(ONCE_IN_FORCE))
+        .where(Strategy.first_year > strategy.first_year, Resolution.decided_on >= adopted_on)
+        .where(reading.read_on > Resolution.decided_on, month > Strategy.first_year * 100 + 1)
     )
-    ends = (max(date(year, 1, 31), adopted_on) for year, adopted_on in db.session.execute(later))
-    return min(ends, default=date.max)
+    return ~going_on.correlate(reading).exists()
 
 
 def latest_readings(
-    actions: Collection[StrategyAction], *, until: date = date.max
+    actions: Collection[StrategyAction], of: Strategy
 ) -> Mapping[UUID, StrategyReading]:
     """Return how far actions are, by the `history_id` that their readings belong to."""
     latest = (
         select(LaterReading.id)
-        .where(LaterReading.action_id == StrategyReading.action_id, LaterReading.read_on <= until)
+        .where(LaterReading.action_id == StrategyReading.action_id, counts_for(of, LaterReading))
         .order_by(LaterReading.read_on.desc(), LaterReading.id.desc())
         .limit(1)
         .correlate(StrategyReading)

@@ -56,7 +56,7 @@ def show(strategy: Strategy) -> ResponseReturnValue:
     return render_template(
         "governance/strategy/strategy.html",
         strategy=strategy,
-        readings=queries.latest_readings(actions, until=queries.figures_until(strategy)),
+        readings=queries.latest_readings(actions, strategy),
         reviews=queries.reviews(actor=actor),
         draft=queries.draft_to_read(actor=actor),
         progress=rules.progress,

@@ -75,11 +75,11 @@ def add_strategy_action(aim: StrategyAim, form: NewActionForm) -> ResponseReturn
 @sees(on=queries.action, public=True)
 def strategy_action(action: StrategyAction) -> ResponseReturnValue:
     """Show an action: how far it is, the history of its figure, and the thoughts behind it."""
-    actor, until = find_actor_if_known(), queries.figures_until(action.aim.strategy)
+    actor = find_actor_if_known()
     return render_template(
         "governance/strategy/action.html",
         action=action,
-        latest=queries.latest_readings([action], until=until).get(action.history_id),
+        latest=queries.latest_readings([action], action.aim.strategy).get(action.history_id),
         readings=queries.readings(action, request.args.get("mark")),
         thoughts=queries.thoughts_in(action, actor=actor),
         progress=rules.progress,
@@ -119,7 +119,7 @@ def remove_strategy_action(action: StrategyAction) -> ResponseReturnValue:
 def update_strategy_action(action: StrategyAction, form: UpdateForm) -> ResponseReturnValue:
     """Say how far an action is today."""
     if not form.accepted:
-        latest = queries.latest_readings([action]).get(action.history_id)
+        latest = queries.latest_readings([action], action.aim.strategy).get(action.history_id)
         return form.page("governance/strategy/update.html", action=action, latest=latest)
     value = form.value.data if form.measured else None
     reading = {"read_on": form.read_on.data, "note": form.note.data or "", "key": form.key.data}

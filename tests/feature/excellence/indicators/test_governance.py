@@ -250,3 +250,12 @@ def test_the_next_strategys_figures_do_not_undo_a_target_that_was_met(browser, m
         assert (
             figure in browser.get("governance.strategy_version", id=strategy.id).main.text.split()
         )
+
+
+def test_a_late_last_figure_counts_where_the_action_does_not_go_on(make, read):
+    adopted = make.Resolution(decided_on=date(2021, 12, 1))
+    former = make.Strategy(first_year=2022, last_year=2025, state="replaced", resolution=adopted)
+    action = make.StrategyAction(aim__strategy=former, target=60_00, due_on=date(2025, 12, 31))
+    make.Strategy(first_year=2026, resolution__decided_on=date(2025, 12, 1))
+    make.StrategyReading(action_id=action.id, value=61_00, read_on=date(2026, 5, 1))
+    assert read("targets_met")[0] == 100
