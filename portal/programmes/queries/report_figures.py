@@ -75,7 +75,6 @@ def report_number(
         closed=closed if figure.total is FigureTotal.LATEST else (),
         public=False,
         checks_ends=True,
-        adds_figures=True,
     )
 
 

@@ -2,7 +2,7 @@
 
 import json
 from collections import Counter
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from itertools import combinations
 from typing import Any
@@ -22,8 +22,7 @@ class ReportNumber:
     times. What is `public` says nothing that the names and the aid do not say too. Numbers that are
     `part_of` another add up to it. With `checks_ends` the value before and the present one are
     each a total of their own, and a public total that `hides_zeros` takes its empty parts along
-    where they would give another away. With `adds_figures` a figure's totals are added up company
-    by company. Reports that were handed over without one of these three stay as they were.
+    where they would give another away; reports that were handed over without stay as they were.
     Everybody knows that the companies that are `closed` bring 0, so they hide nobody.
     `told` and `start_told` say what the funder read, once the shares cannot decide that any more.
     """
@@ -40,7 +39,6 @@ class ReportNumber:
     closed: Sequence[str] = ()
     checks_ends: bool = False
     hides_zeros: bool = False
-    adds_figures: bool = False
     told: bool | None = None
     start_told: bool | None = None
 
@@ -91,11 +89,10 @@ def is_disclosed(number: ReportNumber, earlier: Sequence[Shares]) -> bool:
         return True
     if 0 < len(number.who) - len(number.closed) < FEWEST:
         return False
-    add = add_figures if number.adds_figures else add_shares
-    apart = [*differences(number.who, earlier, add)]
+    apart = [*differences(number.who, earlier)]
     if number.checks_ends:  # others' corrected starts do not cover a lone change of the present
         new, *before = (present_shares(each, number.closed) for each in (number.who, *earlier))
-        apart += differences(new, before, add)
+        apart += differences(new, before)
     return len(number.who) >= FEWEST and all(not alone or len(alone) >= FEWEST for alone in apart)
 
 
@@ -122,16 +119,14 @@ def is_few_missing(number: ReportNumber) -> bool:
     return 0 < number.asked - len(number.who) < FEWEST
 
 
-def differences(
-    new: Shares, earlier: Sequence[Shares], add: Callable[[Shares, Shares], Shares]
-) -> Iterator[Collection[str]]:
+def differences(new: Shares, earlier: Sequence[Shares]) -> Iterator[Collection[str]]:
     """Yield the companies that differ between a total and each earlier one, and two together."""
     for one in earlier:
         yield differing_companies(new, one)
     for one, other in combinations(earlier, 2):
-        yield differing_companies(new, add(one, other))
-        yield differing_companies(add(new, one), other)
-        yield differing_companies(add(new, other), one)
+        yield differing_companies(new, add_shares(one, other))
+        yield differing_companies(add_shares(new, one), other)
+        yield differing_companies(add_shares(new, other), one)
 
 
 def add_shares(one: Shares, other: Shares) -> Shares:
@@ -141,19 +136,6 @@ def add_shares(one: Shares, other: Shares) -> Shares:
         id: sum(shares) if all(isinstance(each, int) for each in shares) else None
         for id, shares in both.items()
     }
-
-
-def add_figures(one: Shares, other: Shares) -> Shares:
-    """Add two totals of a figure up, start to start and present to present."""
-    return {**one, **other} | {id: add_values(one[id], other[id]) for id in one.keys() & other}
-
-
-def add_values(one: list[int | None] | None, other: list[int | None] | None) -> object:
-    """Add what a company brought to two totals, if both reports say it; a start may be none."""
-    if one is None or other is None:
-        return None
-    pairs = zip(one, other, strict=True)
-    return [None if (a, b) == (None, None) else (a or 0) + (b or 0) for a, b in pairs]
 
 
 def differing_companies(one: Shares, other: Shares) -> Collection[str]:

@@ -142,20 +142,3 @@ def test_zeros_beside_a_public_total_are_kept_back_but_not_in_what_was_handed_ov
     total = ReportNumber(key="all", value=4, who=who, hides_zeros=hides_zeros)
     numbers = [total, counted("0", "abcd", "all"), counted("1", "", "all")]
     assert disclosed_keys(numbers, {"0": [dict.fromkeys("abc", 1)]}) == told
-
-
-@pytest.mark.parametrize("adds_figures", [True, False])
-def test_a_newcomer_hides_no_third_total_but_in_what_was_handed_over_so(adds_figures):
-    earlier = [{id: [2, now] for id in "abc"} for now in (3, 4)]
-    who = {id: [2, 8] for id in "abc"} | {"d": [40, 41]}
-    third = number(who, before=46, checks_ends=True, adds_figures=adds_figures)
-    assert is_disclosed(third, earlier) is adds_figures
-
-
-@pytest.mark.parametrize("start", [None, 1])
-def test_two_totals_of_a_figure_leave_nobody_alone_in_a_third(start):
-    first, second = ({id: [start, now] for id in "abc"} for now in (3, 4))
-    together = {id: [start and 2, 7] for id in "abc"}
-    for alone in ({"d": [start, 9]}, {"c": [start and 2, 9]}):
-        third = number(together | alone, checks_ends=True, adds_figures=True)
-        assert not is_disclosed(third, [first, second])
