@@ -116,7 +116,7 @@ def newest(requests: Select[UUID]) -> ScalarSelect[UUID]:
 def came_to_nothing(scope: Scope, *, until: date) -> ColumnElement[bool]:
     """Return what is true of a place in a cancelled cohort whose figures give way to earlier ones.
 
-    It has no answer after its start, or an earlier place has since been told about those months.
+    It has no answer after its start, or an earlier place has the enclosing figure of those months.
     """
     told = exists().where(
         Told.participation_id == Participation.id,
@@ -128,7 +128,7 @@ def came_to_nothing(scope: Scope, *, until: date) -> ColumnElement[bool]:
         EarlierPlace.id.in_(select_participations(scope).correlate(None)),
         EarlierPlace.organisation_id == Participation.organisation_id,
         EarlierPlace.joined_on < Participation.joined_on,
-        Told.answered_at.is_not(None),
+        valid_hundredths(Told).is_not(None),
         Told.as_of.between(Participation.left_on, until),
     )
     is_cancelled = Participation.cohort.has(Cohort.state == CohortState.CANCELLED)
@@ -160,6 +160,7 @@ def select_comparable_requests(scope: Scope, company: FromClause, *, until: date
     )
     own = FigureRequest.participation_id
     is_current = func.coalesce(last_start.scalar_subquery(), own) == own
+    is_current &= own.is_(None) | own.in_(places)
     return requests.where(
         or_(company.c.cohorts <= 1, Figure.total == FigureTotal.LATEST, is_current)
     )

@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.core import clock
-from portal.models import CohortState, FigureRequest, ParticipationState
+from portal.models import CohortState, FigureMoment, FigureRequest, ParticipationState
 from tests.feature.programmes.figures.request_steps import newest_link
 
 
@@ -109,19 +109,41 @@ def test_what_was_told_in_a_cohort_stays_when_it_is_cancelled(
     assert "800,000" in portfolio()
 
 
-@pytest.mark.both_databases
-def test_the_first_place_is_followed_again_after_a_cancelled_second(
-    browser, team, second_place, answer, portfolio
-):
+@pytest.fixture
+def cancelled(browser, team, second_place, answer):
+    """Let a company with grants of 100,000 tell of 700,000 in a cohort that is then cancelled."""
     second_place.state = ParticipationState.ACTIVE
     answer((2027, 3, 2), jobs=5, grants=0)
     answer((2027, 8, 1), jobs=6, grants=700_000)
     browser.sign_in(team, now=clock.now())
     ending = {"reason": "No money.", f"company_{second_place.id.hex}": "finishes"}
     browser.fill("programmes.end_cohort", ending, id=second_place.cohort_id, move="cancel")
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("has_start", [True, False])
+def test_the_first_place_is_followed_again_after_a_cancelled_second(
+    session, place, cancelled, answer, portfolio, has_start
+):
+    if not has_start:
+        start = select(FigureRequest).filter_by(participation_id=place.id, moment="start")
+        session.scalars(start).one().moment = FigureMoment.END
     assert "800,000" in portfolio()
     answer((2027, 8, 31), jobs=8, grants=750_000)  # of a whole year, with the 700,000
     assert "850,000" in portfolio()
+
+
+def test_an_answer_without_the_figure_replaces_nothing(
+    browser, session, team, cancelled, later, run_jobs, portfolio
+):
+    later(2027, 8, 31)
+    run_jobs()
+    request = session.scalars(select(FigureRequest).filter_by(moment="afterwards")).one()
+    browser.sign_in(team, now=clock.now())
+    browser.fill(
+        "programmes.enter_figures", {"fate": "closed", "source_note": "Phone"}, id=request.id
+    )
+    assert "800,000" in portfolio()
 
 
 def test_a_company_that_came_back_is_not_unreachable_any_more(
