@@ -49,7 +49,7 @@ def entry(id: UUID, *, actor: Actor) -> Delegate:
 
 
 def places_of(person_id: UUID, *, now: datetime) -> Sequence[Delegate]:
-    """Return the places of one person: the holder of the secret sees what is theirs."""
+    """Return the places of one person; not one that ended where they have another."""
     since = now - KEPT
     query = (
         select(Delegate)
@@ -63,7 +63,9 @@ def places_of(person_id: UUID, *, now: datetime) -> Sequence[Delegate]:
         .order_by(Event.starts_at, Delegate.id)
         .limit(MOST)
     )
-    return db.session.scalars(query).all()
+    places = db.session.scalars(query).all()
+    going = {each.event_id for each in places if each.state in ACTIVE_STATES}
+    return [each for each in places if each.state in ACTIVE_STATES or each.event_id not in going]
 
 
 def former_places_of(person_id: UUID, *, now: datetime) -> Sequence[tuple[FormerDelegate, Event]]:

@@ -199,6 +199,14 @@ def is_blocked(delegate: Delegate) -> bool:
     return delegate.person is not None and delegate.person.state is PersonState.BLOCKED
 
 
+def current_address(delegate: Delegate) -> str:
+    """Return the address of a place, unless its holder has taken that from their account since."""
+    person, address = delegate.person, delegate.email
+    if person is None or address == person.email or owners_of([address]).get(address) is person:
+        return address
+    return person.email
+
+
 def is_given_up(delegate: Delegate) -> bool:
     """Tell whether the holder of a place has left its organisation, and nobody got it since."""
     if delegate.person_id or not (delegate.organisation_id and delegate.sequence):

@@ -14,7 +14,12 @@ from portal.core.wording import N_, Bilingual, Sentence
 from portal.events import policy, rules
 from portal.events.audit_actions import DelegateAction
 from portal.events.mails import delegates as letters
-from portal.events.queries.delegates import is_given_up, owners_of, registered_addresses
+from portal.events.queries.delegates import (
+    current_address,
+    is_given_up,
+    owners_of,
+    registered_addresses,
+)
 from portal.events.queries.eligibility import active_by_ticket, withheld_tickets
 from portal.events.service import capacity, place_aid, registrations
 from portal.events.service.delegate_history import add_change, make_step, record_action
@@ -45,6 +50,7 @@ HAS_ENDED = Sentence(N_("This registration has ended. It stays as it was."))
 NOT_NOW = Sentence(N_("The ticket can be changed of a confirmed place and of a request."))
 SAME_TICKET = Sentence(N_("This is the ticket already. Choose another."))
 FULL = Sentence(N_("This ticket is full, or others wait for it. You keep the ticket you have."))
+HAS_LEFT = Sentence(N_("They have left the organisation. It can register somebody anew."))
 STILL_THERE = Sentence(N_("This registration has not ended."))
 
 
@@ -363,9 +369,11 @@ def reinstate(
         raise NotAllowed
     if delegate.state in ACTIVE_STATES:
         raise Refused(STILL_THERE)
+    if is_given_up(delegate):
+        raise Refused(HAS_LEFT)
     again = Attendee(
         name=delegate.name,
-        email=delegate.email,
+        email=current_address(delegate),
         ticket_id=delegate.ticket_id,
         phone=delegate.phone,
         title=delegate.title,

@@ -218,6 +218,7 @@ def unpublish_event(event: Event, *, actor: Actor, now: datetime) -> None:
     if has_registrations(event):
         raise Refused(REGISTERED_FOR)
     event.published_at, event.updated_at = None, now
+    event.previous_starts_at, event.previous_zone = None, ""
     event.sequence += 1  # calendars have it, and the draft may get other dates
     about = About(step=step)
     audit.record(EventAction.UNPUBLISHED, event, actor=actor, now=now, about=about)

@@ -54,7 +54,6 @@ TOO_MANY = Sentence(
 def delegate(delegate: Delegate) -> ResponseReturnValue:
     """Show how somebody stands, why, and what can be done now."""
     actor, now = current_actor(), request_time()
-    is_active = delegate.state in ACTIVE_STATES
     return render_template(
         "events/delegates/delegate.html",
         delegate=delegate,
@@ -63,8 +62,8 @@ def delegate(delegate: Delegate) -> ResponseReturnValue:
         over=rules.not_held(delegate.event, now=now),
         closed=rules.not_open(delegate.event, now=now),
         moves={move.name for move in DELEGATE.open_to(delegate, actor=actor)},
-        active=is_active,
-        is_vacant=is_active and queries.is_given_up(delegate),
+        active=delegate.state in ACTIVE_STATES,
+        has_left=queries.is_given_up(delegate),
         may_bind=policy.binds(actor, delegate),
         may_correct=policy.speaks_for(actor, delegate),
         may_run=policy.looks_after(actor, delegate),

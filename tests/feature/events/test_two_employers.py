@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.events.mails.letters import link_token
+from portal.events.queries.calendars import places_of
 from portal.events.service.place_owners import claim_places
 from portal.models import Affiliation, DelegateState, OutgoingMail, Registration
 from portal.platform.database import transaction
@@ -118,3 +119,27 @@ def test_the_company_hears_that_a_vacant_request_is_not_approved(browser, sessio
     browser.fill("events.reject", {"reason": "Nobody comes."}, id=left.place.id)
     subject = session.scalar(select(OutgoingMail.subject).filter_by(recipient=other.email))
     assert subject.startswith("Kari Nes cannot come")
+
+
+def test_staff_do_not_register_her_again_for_the_company_that_she_left(browser, make, left):
+    browser.send("events.withdraw", id=left.place.id)
+    browser.sign_in(make.staff("events"))
+    assert not browser.get("events.delegate", id=left.place.id).select("a[href$=reinstate]")
+    page = browser.fill("events.reinstate", id=left.place.id, expect=409)
+    assert "They have left the organisation." in page.text
+
+
+def test_registering_again_takes_the_address_of_today_and_leaves_one_entry(
+    app, browser, session, make
+):
+    kari = make.colleague(firm := make.Organisation())
+    ticket = make.ticket(make.Event(open_to_all=True), 9)
+    place = make.delegate(ticket, organisation=firm, person=kari, email="former@example.org")
+    browser.sign_in(kari)
+    browser.send("events.withdraw", id=place.id)
+    browser.sign_in(make.staff("events"))
+    browser.fill("events.reinstate", id=place.id)
+    id, address = kari.id, kari.email
+    with app.app_context():
+        entries = [(each.email, each.state) for each in places_of(id, now=days(0))]
+    assert entries == [(address, DelegateState.CONFIRMED)]
