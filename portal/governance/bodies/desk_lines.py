@@ -250,7 +250,7 @@ def empty_seats(*, actor: Actor, now: datetime) -> DeskQuery | None:
     if not gives_seats(actor):
         return None
     occupied = (
-        select(func.count())
+        select(func.count(BodySeat.person_id.distinct()))
         .where(BodySeat.body_id == Body.id, BodySeat.votes, BodySeat.deputy_of_id.is_(None))
         .where(or_(not_over(now=now) & (BodySeat.reason == ""), BodySeat.awaits_successor))
         .correlate(Body)

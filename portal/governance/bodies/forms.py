@@ -12,7 +12,7 @@ from wtforms.validators import DataRequired, InputRequired, NumberRange, Optiona
 from portal.core.addresses import email_address
 from portal.governance.bodies import policy
 from portal.governance.bodies.queries import seats as queries
-from portal.governance.bodies.rules import OF_ASSEMBLY, SeatPeriod, last_day_of_term
+from portal.governance.bodies.rules import OF_ASSEMBLY, SeatPeriod, first_terms, last_day_of_term
 from portal.governance.bodies.service.bodies import BodyTerms
 from portal.governance.bodies.service.competition import standing_rules
 from portal.governance.bodies.service.seats import SeatTerms
@@ -248,7 +248,7 @@ class AppointForm(SuccessorForm):
         form = cls(data=defaults)
         seats = [s for s in queries.open_seats(body, now=request_time()) if s.deputy_of_id is None]
         form.deputy_of_id.choices = [SelectChoice("", _("Nobody"))] + [
-            SelectChoice(seat.id, seat.person.name) for seat in seats
+            SelectChoice(seat.id, seat.person.name) for seat in first_terms(seats)
         ]
         if body.kind is BodyKind.ASSEMBLY:
             form.role.choices = choices(OF_ASSEMBLY)

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
+from uuid import UUID
 from zoneinfo import ZoneInfo
 
 from portal.core.dates import months_after
@@ -149,3 +150,16 @@ def why_gone(body: Body | None) -> Sentence | None:
     if body is None or body.dissolved_on is None:
         return None
     return Sentence(WAS_DISSOLVED, {"body": Bilingual.of(body, "name")})
+
+
+def first_terms(seats: Iterable[BodySeat]) -> Sequence[BodySeat]:
+    """Return one of some seats for each person: the one that begins first."""
+    first: dict[UUID, BodySeat] = {}
+    for seat in sorted(seats, key=lambda each: (each.starts_at, each.id)):
+        first.setdefault(seat.person_id, seat)
+    return [*first.values()]
+
+
+def is_past(seat: BodySeat, *, now: datetime) -> bool:
+    """Tell whether a seat is over: a new one is then entered only for the record."""
+    return seat.ends_at is not None and seat.ends_at <= now

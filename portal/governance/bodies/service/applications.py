@@ -16,6 +16,7 @@ from portal.governance.bodies.rules import SeatPeriod
 from portal.governance.bodies.service import seats
 from portal.governance.bodies.service.bodies import require_present
 from portal.governance.bodies.service.competition import accepted_rules
+from portal.governance.bodies.service.deputies import return_deputies
 from portal.governance.bodies.service.requests import answer, open_request
 from portal.governance.bodies.service.seats import SeatTerms
 from portal.models import (
@@ -67,6 +68,7 @@ def join(
         if mistake.reason.text == rules.FULL:  # which tells those who lead it what to do
             raise Refused(NO_ROOM) from mistake
         raise
+    return_deputies(seat, now=now)
     seats.record(BodyAction.JOINED, seat, actor=actor, now=now)
     signals.send(signals.SEAT_GIVEN, seat, now=now)
     return seat
@@ -141,6 +143,7 @@ def accept(request: SeatRequest, *, actor: Actor, now: datetime) -> BodySeat:
     seat = seats.give_seat(
         request.body, request.person, terms, accepted=accepted, actor=actor, now=now
     )
+    return_deputies(seat, now=now)
     seats.announce(seat, now=now)
     record(BodyAction.ACCEPTED, request, actor=actor, now=now)
     return seat

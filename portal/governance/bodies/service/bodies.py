@@ -14,6 +14,7 @@ from portal.extensions import db
 from portal.governance.bodies import mails, policy, rules
 from portal.governance.bodies.audit_actions import BodyAction
 from portal.governance.bodies.queries import seats as queries
+from portal.governance.bodies.rules import first_terms
 from portal.governance.bodies.service import competition
 from portal.governance.bodies.service.departures import close_requests
 from portal.models import (
@@ -127,9 +128,8 @@ def edit_body(
         setattr(body, name, value)
     if became_rivals:
         competition.write_first_rules(now=now)
-        mail.queue_to_notified(
-            *(mails.rules_to_accept(seat) for seat in seats if not seat.rules_id)
-        )
+        owed = first_terms(seat for seat in seats if not seat.rules_id)
+        mail.queue_to_notified(*map(mails.rules_to_accept, owed))
     audit.record(BodyAction.EDITED, body, actor=actor, now=now)
 
 

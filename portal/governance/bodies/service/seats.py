@@ -15,19 +15,26 @@ from portal.governance.bodies import mails, policy, rules
 from portal.governance.bodies.audit_actions import BodyAction
 from portal.governance.bodies.queries import seats as queries
 from portal.governance.bodies.queries.electorate import is_member
-from portal.governance.bodies.rules import SeatPeriod
+from portal.governance.bodies.rules import SeatPeriod, is_past
 from portal.governance.bodies.service import requests
 from portal.governance.bodies.service.bodies import require_present
 from portal.governance.bodies.service.competition import accepted_rules
+from portal.governance.bodies.service.deputies import (
+    carry_deputies,
+    continuations,
+    follow_principal,
+    seats_with_deputies,
+    take_over_deputies,
+)
 from portal.governance.bodies.service.successions import (
     FOLLOWS,
     HANDED_ON,
     ask_who_follows,
     dropped_successors,
     predecessors,
+    require_one_successor,
     seat_at,
     stop_waiting,
-    successor_of,
 )
 from portal.models import (
     PORTAL,
@@ -55,11 +62,6 @@ TERM_OVER, IS_NEWS = "body_seat.over", timedelta(days=30)
 #: The fields on which a seat and new terms must agree to count as the same seat.
 HAS_THE_ROLE = ("role", "deputy_of_id")
 IS_THE_SAME = (*HAS_THE_ROLE, "organisation_id", "votes")
-#: The fields copied to a deputy's new seat when the principal seat changes hands.
-KEPT_BY_DEPUTIES = (
-    "body_id", "person_id", "organisation_id", "role", "votes", "ends_at", "appointed_by_id",
-    "rules_id", "rules_accepted_at",
-)  # fmt: skip
 OVER = Sentence(N_("This seat has ended already."))
 CLOSED = Sentence(N_("This account is closed."))
 BEGINS_LATER = N_("The seat counts from %(day)s.")
@@ -111,21 +113,6 @@ def appoint(
     record(BodyAction.APPOINTED, seat, follows=mine, actor=actor, now=now)
     follow_principal(seat, now=now)
     return seat
-
-
-def seats_with_deputies(seat: BodySeat) -> Sequence[BodySeat]:
-    """Return the seats that somebody with a new one had before, and whose deputies are still there.
-
-    So it is when a seat was ended by mistake.
-    """
-    deputy = aliased(BodySeat)
-    stand_in = exists().where(
-        deputy.deputy_of_id == BodySeat.id,
-        (deputy.ends_at.is_(None)) | (deputy.ends_at > seat.starts_at),
-    )
-    own = (BodySeat.body_id == seat.body_id, BodySeat.person_id == seat.person_id)
-    query = select(BodySeat).where(*own, BodySeat.ends_at <= seat.starts_at, stand_in)
-    return db.session.scalars(query.order_by(BodySeat.id)).all()
 
 
 def leave_other_seats(
@@ -204,21 +191,6 @@ def give_seat(
     return seat
 
 
-def take_over_deputies(
-    body: Body, new: BodySeat, *, beside: Sequence[BodySeat], now: datetime
-) -> None:
-    """Give whoever fills a body the deputies of its ended seats: each would be a vote too many."""
-    if rules.takes_room(new) and rules.is_full(body, (new, *beside), at=new.starts_at):
-        for deputy in rules.deputies_of_nobody(beside, at=new.starts_at):
-            if not is_past(deputy, now=now):
-                stand_in_for(new, deputy, now=now)
-
-
-def is_past(seat: BodySeat, *, now: datetime) -> bool:
-    """Tell whether a seat is over: a new one is then entered only for the record."""
-    return seat.ends_at is not None and seat.ends_at <= now
-
-
 def announce(seat: BodySeat, *, now: datetime) -> None:
     """Write to somebody about their seat, unless it is long over."""
     if not is_past(seat, now=now):
@@ -240,7 +212,8 @@ def end_seat(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
     is_ahead = seat.starts_at > now
     if is_ahead:
         ask_who_follows(seat)
-    close(seat, ENDED, actor=actor, now=now)
+    for each in (seat, *continuations(seat)):
+        close(each, ENDED, actor=actor, now=now)
     if actor.id != seat.person_id and not db.session.scalar(select(was_told_of_end(seat.id))):
         write = mails.seat_withdrawn_letter if is_ahead else mails.seat_ended_letter
         mail.queue_to_notified(write(seat))
@@ -320,6 +293,7 @@ def hand_on(
     person = newcomers.find_or_make(invited, now=now)
     if not policy.appoints(actor, seat.body):
         require_own_successor(person, seat, now=now)
+    require_one_successor(seat, person, rules.term_between(days, zone=language.zone(), now=now))
     was_open = not is_past(seat, now=now)
     vacate(seat, days, actor=actor, now=now)
     never_begins = was_open and seat.starts_at == seat.ends_at
@@ -392,34 +366,7 @@ def carry_over(seat: BodySeat, following: BodySeat, *, now: datetime) -> None:
     """
     if following.person_id == seat.person_id:
         following.rules_id, following.rules_accepted_at = seat.rules_id, seat.rules_accepted_at
-    later = queries.not_over(now=following.starts_at)
-    deputies = select(BodySeat).where(BodySeat.deputy_of_id == seat.id, later)
-    for deputy in db.session.scalars(deputies).all():
-        stand_in_for(following, deputy, now=now)
-
-
-def follow_principal(deputy: BodySeat, *, now: datetime) -> None:
-    """Let a new deputy go on to the successors of a seat that was handed on before they came."""
-    while following := deputy.deputy_of and successor_of(deputy.deputy_of):
-        if is_past(deputy, now=following.starts_at) or following.person_id == deputy.person_id:
-            return
-        deputy = stand_in_for(following, deputy, now=now)
-
-
-def stand_in_for(following: BodySeat, deputy: BodySeat, *, now: datetime) -> BodySeat:
-    """Replace the seat of a deputy when another has the one for which they stand in; return it."""
-    begins = following.starts_at
-    if deputy.starts_at >= begins:
-        deputy.deputy_of_id, deputy.deputy_of = following.id, following
-        return deputy
-    terms = {name: getattr(deputy, name) for name in KEPT_BY_DEPUTIES}
-    deputy.ends_at, deputy.reason = begins, HANDED_ON
-    db.session.flush()
-    new = BodySeat(**terms, starts_at=begins, deputy_of_id=following.id, created_at=now)
-    db.session.add(new)
-    db.session.flush()
-    signals.send(signals.SEAT_GIVEN, new, now=now)
-    return new
+    carry_deputies(seat, following, now=now)
 
 
 def belongs(person: Person, organisation_id: UUID | None, *, now: datetime) -> bool:
@@ -465,7 +412,9 @@ def accept_rules(seat: BodySeat, revision_id: UUID | None, *, actor: Actor, now:
     lock(seat)
     require_open(seat, now=now)
     if accepted := accepted_rules(revision_id):
-        seat.rules_id, seat.rules_accepted_at = accepted.id, now
+        for term in queries.open_seats(seat.body, now=now):  # also those that are to come
+            if term is seat or (term.person_id == seat.person_id and not term.rules_id):
+                term.rules_id, term.rules_accepted_at = accepted.id, now
         record(BodyAction.RULES_ACCEPTED, seat, actor=actor, now=now)
         db.session.flush()
         signals.send(signals.SEAT_GIVEN, seat, now=now)

@@ -7,16 +7,22 @@ from uuid import UUID
 from sqlalchemy import exists, select
 from sqlalchemy.orm import aliased
 
+from portal.core.errors import Mistake
+from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.audit_actions import BodyAction
 from portal.governance.bodies.queries.seats import not_over
-from portal.governance.bodies.rules import SINGLE, is_full, takes_room
-from portal.models import AuditEvent, Body, BodySeat
+from portal.governance.bodies.rules import SINGLE, Term, is_full, takes_room
+from portal.models import AuditEvent, Body, BodySeat, Person
 
 #: Why a seat ended, as its row keeps it.
 HANDED_ON, LEFT = "handed_on", "left"
 #: Under this name the audit keeps which seats were vacated for a new one.
 FOLLOWS = "follows"
+GOES_TO_ANOTHER = N_(
+    "This seat goes on to a term of %(name)s already. End that one first, or choose a last day"
+    " before it."
+)
 
 
 def predecessors(seat: BodySeat) -> Sequence[BodySeat]:
@@ -51,8 +57,35 @@ def successor_of(seat: BodySeat) -> BodySeat | None:
 
 def seat_at(id: UUID | None, moment: datetime) -> UUID | None:
     """Return the seat that has taken the place of one at a moment, else that one."""
-    following = id and successor_of(db.session.get_one(BodySeat, id))
+    following = id and following_seat(db.session.get_one(BodySeat, id))
     return seat_at(following.id, moment) if following and following.starts_at <= moment else id
+
+
+def following_seat(seat: BodySeat) -> BodySeat | None:
+    """Return the seat to which one was handed on, else its holder's next term."""
+    return successor_of(seat) or next_term(seat)
+
+
+def next_term(seat: BodySeat) -> BodySeat | None:
+    """Return the next seat of the same person in a body: a member's as one, a deputy's as one."""
+    if seat.ends_at is None:
+        return None
+    of_deputy = BodySeat.deputy_of_id.is_not(None)
+    later = select(BodySeat).where(
+        BodySeat.body_id == seat.body_id,
+        BodySeat.person_id == seat.person_id,
+        BodySeat.starts_at >= seat.ends_at,
+        BodySeat.ends_at.is_distinct_from(BodySeat.starts_at),
+        of_deputy if seat.deputy_of_id else ~of_deputy,
+    )
+    return db.session.scalar(later.order_by(BodySeat.starts_at).limit(1))
+
+
+def require_one_successor(seat: BodySeat, person: Person, term: Term) -> None:
+    """Refuse to hand a seat on for days on which it is somebody else's already."""
+    other = successor_of(seat)
+    if other and other.person_id != person.id and term.meets(other):
+        raise Mistake("email", Sentence(GOES_TO_ANOTHER, {"name": other.person.name}))
 
 
 def likely_predecessors(seat: BodySeat) -> Sequence[BodySeat]:

@@ -9,6 +9,7 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies import policy
 from portal.governance.bodies.audit_actions import BodyAction
+from portal.governance.bodies.rules import is_past
 from portal.governance.bodies.service import seats
 from portal.models import (
     Actor,
@@ -33,7 +34,7 @@ def strike_out(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
     seats.lock(seat)
     if seat.ends_at == seat.starts_at:
         return
-    if not seats.is_past(seat, now=now):
+    if not is_past(seat, now=now):
         raise Refused(NOT_OVER)
     if was_used(seat):
         raise Refused(Sentence(WAS_USED, {"name": seat.person.name}))

@@ -8,6 +8,7 @@ from portal.governance.blueprint import bp
 from portal.governance.bodies import policy
 from portal.governance.bodies.forms import AppointForm, NextTermForm, RulesForm
 from portal.governance.bodies.queries import bodies, seats
+from portal.governance.bodies.rules import is_past
 from portal.governance.bodies.service import seats as service
 from portal.governance.bodies.service import wrong_terms
 from portal.models import Body, BodySeat
@@ -54,7 +55,7 @@ def hand_on_seat(seat: BodySeat, form: NextTermForm) -> ResponseReturnValue:
 def flash_new(seat: BodySeat) -> None:
     """Say that a seat is entered, and whether its holder hears of it."""
     name = seat.person.name
-    if service.is_past(seat, now=request_time()):
+    if is_past(seat, now=request_time()):
         said = _("The term of %(name)s is entered. It is over, so there is no letter.", name=name)
     else:
         said = _("%(name)s has a seat, and gets a letter about it.", name=name)

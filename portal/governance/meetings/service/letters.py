@@ -162,6 +162,7 @@ def release_former_holders(meeting: BodyMeeting, *, now: datetime) -> None:
     called = select(Reminder.subject_id).where(Reminder.rule == call_rule(meeting))
     seated = select(BodySeat.person_id).where(
         BodySeat.body_id == meeting.body_id,
+        BodySeat.starts_at <= meeting.starts_at,
         or_(BodySeat.ends_at.is_(None), BodySeat.ends_at > meeting.starts_at),
     )
     former = select(Person).where(Person.id.in_(called), Person.id.not_in(seated), *is_notified())

@@ -19,6 +19,7 @@ from portal.governance.bodies.rules import (
 )
 from portal.governance.bodies.service import seats
 from portal.governance.bodies.service.bodies import require_present
+from portal.governance.bodies.service.deputies import seats_with_deputies
 from portal.governance.meetings.service.resolutions import (
     choose_replaced,
     next_number,
@@ -339,7 +340,7 @@ def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datet
         role = SeatRole.MEMBER
     terms = seats.SeatTerms(role=role, organisation_id=organisation_id, days=days)
     seat = seats.give_seat(body, person, terms, actor=actor, now=now)
-    for earlier in (*current_seats, *seats.seats_with_deputies(seat)):
+    for earlier in (*current_seats, *seats_with_deputies(seat)):
         seats.carry_over(earlier, seat, now=now)
     seats.answer_request(seat, actor=actor, now=now)
     seats.record(BodyAction.APPOINTED, seat, follows=current_seats, actor=actor, now=now)

@@ -7,7 +7,8 @@ from sqlalchemy import select
 
 from portal.core import clock
 from portal.governance.bodies.service import departures
-from portal.models import OutgoingMail
+from portal.governance.meetings.jobs import update_deputies
+from portal.models import BodyJoining, OutgoingMail
 from portal.platform import jobs
 from portal.platform.database import transaction
 from tests.factories.base import days
@@ -130,3 +131,96 @@ def test_the_letter_about_a_seat_leads_to_a_page_that_opens(browser, session, ma
     assert f"{path}\n" in session.scalars(select(OutgoingMail.text)).one()
     browser.sign_in(person)
     browser.open("GET", path)
+
+
+def principals(session, deputy, ahead):
+    """Return the seats for which somebody stands in some days from now."""
+    session.expire_all()
+    own, then = seats(session, person_id=deputy.person_id), days(ahead)
+    return [each.deputy_of for each in own if each.starts_at <= then < (each.ends_at or days(9999))]
+
+
+def appoint_again(browser, session, seat, first):
+    term = {"starts_on": day(first), "ends_on": day(first + 360)}
+    browser.fill("governance.appoint", {"email": seat.person.email, **term}, slug="lab")
+    return seats(session, person_id=seat.person_id)[-1]
+
+
+def test_a_deputy_who_is_renewed_stands_in_for_the_members_new_term(browser, session, give):
+    liv = give("Liv", ends_on=day(10))
+    dag = give("Dag", ends_on=day(10), deputy_of_id=str(liv.id))
+    second = appoint_again(browser, session, liv, 11)
+    browser.fill("governance.hand_on_seat", id=dag.id)
+    assert principals(session, dag, 20) == [second]
+
+
+def test_a_member_is_offered_once_and_a_new_deputy_has_both_terms(browser, session, give):
+    liv = give("Liv", ends_on=day(10))
+    second = appoint_again(browser, session, liv, 11)
+    options = browser.get("governance.appoint", slug="lab").select("#deputy_of_id option")
+    assert [each.text for each in options] == ["Nobody", "Liv"]
+    dag = give("Dag", deputy_of_id=options[1]["value"])
+    assert [principals(session, dag, ahead) for ahead in (1, 20)] == [[liv], [second]]
+
+
+def test_who_joins_again_has_their_deputy_again(browser, session, make, staff, group, give):
+    group.joining, liv = BodyJoining.OPEN, make.colleague(make.voting_member())
+    browser.sign_in(liv)
+    browser.fill("governance.join_body", slug="lab")
+    browser.sign_in(staff)
+    dag = give("Dag", deputy_of_id=str(seats(session)[0].id))
+    browser.sign_in(liv)
+    browser.press("governance.body", "Leave", slug="lab")
+    browser.fill("governance.join_body", slug="lab")
+    assert principals(session, dag, 1) == [seats(session, person_id=liv.id)[-1]]
+
+
+def test_a_deputy_whose_seat_is_ended_does_not_come_back(browser, session, give):
+    liv = give("Liv", ends_on=day(10))
+    dag = give("Dag", deputy_of_id=str(liv.id))
+    browser.fill("governance.hand_on_seat", id=liv.id)
+    browser.send("governance.end_seat", id=dag.id)
+    assert principals(session, dag, 20) == []
+
+
+def test_a_seat_is_not_handed_on_to_two(browser, make, give):
+    liv, bo, cy = give("Liv", ends_on=day(10)), make.Person(name="Bo"), make.Person()
+    browser.fill("governance.hand_on_seat", {"email": bo.email}, id=liv.id)
+    page = browser.fill("governance.hand_on_seat", {"email": cy.email}, id=liv.id, expect=422)
+    assert "a term of Bo already" in page.select_one("#email-error").text
+    until_then = {"email": cy.email, "starts_on": day(0), "ends_on": day(10)}
+    browser.fill("governance.hand_on_seat", until_then, id=liv.id)
+
+
+def test_two_terms_of_one_person_fill_one_seat(browser, session, give, group):
+    group.size = 2
+    appoint_again(browser, session, give("Liv", ends_on=day(40)), 41)
+    assert "Empty seats in" in browser.get("site.desk").text
+
+
+def test_the_rules_are_asked_for_and_accepted_once(browser, session, give):
+    liv = give("Liv", ends_on=day(10))
+    browser.fill("governance.hand_on_seat", id=liv.id)
+    before = len(written(session))
+    browser.fill("governance.edit_body", {"rivals": "y"}, slug="lab")
+    assert len(written(session)) == before + 1
+    browser.sign_in(liv.person)
+    browser.fill("governance.accept_rules", {"accepts": "y"}, id=liv.id)
+    assert [bool(each.rules_id) for each in seats(session)] == [True, True]
+
+
+def test_who_leaves_before_a_meeting_is_released_though_a_term_is_to_come(
+    app, browser, session, make, give, group
+):
+    give("Per")
+    liv = give("Liv", ends_on=day(40))
+    browser.fill("governance.hand_on_seat", id=liv.id)
+    meeting = make.BodyMeeting(body=group, state="planned", called_at=None)
+    make.AgendaItem(meeting=meeting)
+    browser.fill("governance.call_meeting", id=meeting.id)
+    browser.send("governance.end_seat", id=liv.id)
+    session.commit()
+    with app.app_context():
+        update_deputies()
+    letters = select(OutgoingMail.calendar).filter_by(recipient=liv.person.email)
+    assert any("METHOD:CANCEL" in (each or "") for each in session.scalars(letters))
