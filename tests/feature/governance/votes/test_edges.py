@@ -1,0 +1,95 @@
+"""Votes at their edges: the very moment and day, and two votes side by side."""
+
+from datetime import UTC, date, datetime
+
+import pytest
+from sqlalchemy import select
+
+from portal.governance.votes.rules.ballots import closes_later
+from portal.governance.votes.rules.results import written_counts
+from portal.models import Ballot, BallotOption, BallotState, BodyKind, OutgoingMail
+from tests.factories import days
+
+NOON = datetime(2027, 3, 11, 12, tzinfo=UTC)
+TERMS = {"title_en": "New fees", "text_en": "Fees rise.", "record_on": "2027-03-20"}
+
+
+@pytest.fixture
+def strime(make):
+    return make.voting_member(display_name="Strime", slug="strime")
+
+
+def vote(browser, ballot):
+    answer = {"chosen": str(ballot.options[0].id)}
+    browser.fill("governance.cast_vote", answer, id=ballot.id, slug="strime")
+
+
+def test_a_meeting_counts_without_waiting_for_last_votes():
+    assert closes_later(Ballot(secret=True, closes_at=NOON), now=NOON) is None
+
+
+def test_lots_that_are_drawn_anew_change_what_is_certified():
+    ada, bo = (BallotOption(position=number, votes=3, drawn=number == 1) for number in (1, 2))
+    ballot = Ballot(options=[ada, bo], used_votes=6)
+    seen = written_counts(ballot)
+    ada.drawn, bo.drawn = False, True
+    assert written_counts(ballot) != seen
+
+
+def test_a_vote_does_not_end_as_it_begins(office, make):
+    make.Body(kind=BodyKind.ASSEMBLY)
+    times = {"opens_at": "2027-03-20T10:00", "closes_at": "2027-03-20T10:00"}
+    page = office.fill("governance.new_ballot", TERMS | times, expect=422)
+    assert "Choose an end after the beginning." in page.select_one("#closes_at-error").text
+
+
+def test_a_vote_that_opens_at_midnight_may_have_that_day_as_its_record_day(
+    browser, session, make, at
+):
+    at(NOON)
+    make.Body(kind=BodyKind.ASSEMBLY)
+    browser.sign_in(make.staff("membership"))
+    times = {"opens_at": "2027-03-20T00:00", "closes_at": "2027-03-27T00:00"}
+    browser.fill("governance.new_ballot", TERMS | times)
+    assert session.scalars(select(Ballot.record_on)).one() == date(2027, 3, 20)
+
+
+def test_a_vote_may_replace_a_resolution_of_its_last_day(browser, make, at):
+    at(NOON)
+    ballot = make.ballot("draft", opens_at=days(0.1), closes_at=days(0.2))
+    ballot.replaces = make.Resolution(body=ballot.body, decided_on=NOON.date(), audience="members")
+    browser.sign_in(make.staff("membership"))
+    browser.press("governance.ballot", "Announce the vote", id=ballot.id)
+    assert ballot.state is BallotState.SCHEDULED
+
+
+def test_nobody_is_told_that_they_stand_in_an_election_that_is_over(office, session, make):
+    ballot = make.Ballot(
+        kind="election", state="draft", seats_body=make.Body(), secret=True, opens_at=days(-2),
+        closes_at=days(-1), record_on=days(-3).date(),
+    )  # fmt: skip
+    make.BallotOption(ballot=ballot, answer="candidate", person=make.Person())
+    office.send("governance.schedule_ballot", id=ballot.id)
+    assert ballot.state is BallotState.CLOSED
+    assert session.scalars(select(OutgoingMail.subject)).all() == []
+
+
+def test_a_deputy_from_elsewhere_sees_nothing_of_the_company_in_another_vote(browser, make, strime):
+    first, kim = make.ballot(), make.colleague(make.voting_member(), "representative")
+    second = make.ballot(body=first.body)
+    make.MembershipTerms(outside_deputies=True)
+    browser.sign_in(make.colleague(strime))
+    browser.fill("governance.name_deputy", {"address": kim.email}, id=first.id, slug="strime")
+    browser.sign_in(kim)
+    assert "Strime" not in browser.get("governance.ballot", id=second.id).main.text
+
+
+def test_two_votes_are_counted_apart(browser, make, strime):
+    first = make.ballot()
+    second = make.ballot(body=first.body)
+    browser.sign_in(make.colleague(strime))
+    for ballot in (first, second):
+        vote(browser, ballot)
+    said = browser.get("governance.ballot", id=second.id).main.text
+    assert "1 of 1 vote cast" in said
+    assert said.count("Voted: In favour") == 1
