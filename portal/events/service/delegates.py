@@ -399,7 +399,7 @@ def token_to_reinstate(delegate: Delegate) -> str:
     lost = select(func.count()).select_from(Delegate).join(Delegate.registration).where(
         Registration.event_id == delegate.event_id,
         Registration.client_token.startswith(token),
-        Delegate.state.not_in(ACTIVE_STATES) | (Delegate.email != delegate.email),
+        Delegate.state.not_in(ACTIVE_STATES) | (Delegate.email != current_address(delegate)),
     )  # fmt: skip
     times = db.session.scalar(lost)
     return f"{token}:{times}" if times else token

@@ -1,9 +1,12 @@
 """What is asked about bodies and their seats."""
 
+from collections import Counter
+from collections.abc import Iterator, Sequence
 from datetime import date
 from typing import Any, Self
 from uuid import UUID
 
+from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, HiddenField, SelectField
 from wtforms.fields import SelectChoice
@@ -12,10 +15,11 @@ from wtforms.validators import DataRequired, InputRequired, NumberRange, Optiona
 from portal.core.addresses import email_address
 from portal.governance.bodies import policy
 from portal.governance.bodies.queries import seats as queries
-from portal.governance.bodies.rules import OF_ASSEMBLY, SeatPeriod, first_terms, last_day_of_term
+from portal.governance.bodies.rules import OF_ASSEMBLY, SeatPeriod, last_day_of_term
 from portal.governance.bodies.service.bodies import BodyTerms
 from portal.governance.bodies.service.competition import standing_rules
 from portal.governance.bodies.service.seats import SeatTerms
+from portal.governance.bodies.service.successions import following_seat
 from portal.models import (
     Body,
     BodyJoining,
@@ -217,6 +221,18 @@ class NextTermForm(SuccessorForm):
         return super().invitee() if self.email.data else InvitedPerson(email=self.seat.person.email)
 
 
+def principal_choices(seats: Sequence[BodySeat]) -> Iterator[SelectChoice]:
+    """Offer the seats to stand in for, but for a next term: a deputy goes on to that anyway."""
+    terms = Counter(seat.person_id for seat in seats)
+    twice = [seat for seat in seats if terms[seat.person_id] > 1]
+    going_on = {(seat.person_id, following_seat(seat)) for seat in twice}
+    for seat in sorted(seats, key=lambda each: (each.starts_at, each.id)):
+        name, first = seat.person.name, language.day_of(seat.starts_at, language.zone())
+        later = gettext("%(name)s, from %(day)s", name=name, day=language.day(first))
+        if (seat.person_id, seat) not in going_on:
+            yield SelectChoice(seat.id, later if first > today() else name)
+
+
 class AppointForm(SuccessorForm):
     """Who gets a new seat, and what they are there."""
 
@@ -247,9 +263,7 @@ class AppointForm(SuccessorForm):
             defaults["role"] = SeatRole.CHAIR
         form = cls(data=defaults)
         seats = [s for s in queries.open_seats(body, now=request_time()) if s.deputy_of_id is None]
-        form.deputy_of_id.choices = [SelectChoice("", _("Nobody"))] + [
-            SelectChoice(seat.id, seat.person.name) for seat in first_terms(seats)
-        ]
+        form.deputy_of_id.choices = [SelectChoice("", _("Nobody")), *principal_choices(seats)]
         if body.kind is BodyKind.ASSEMBLY:
             form.role.choices = choices(OF_ASSEMBLY)
         return form

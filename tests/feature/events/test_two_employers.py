@@ -138,7 +138,8 @@ def test_registering_again_takes_the_address_of_today_and_leaves_one_entry(
     browser.sign_in(kari)
     browser.send("events.withdraw", id=place.id)
     browser.sign_in(make.staff("events"))
-    browser.fill("events.reinstate", id=place.id)
+    for _twice in range(2):
+        browser.fill("events.reinstate", id=place.id)
     id, address = kari.id, kari.email
     with app.app_context():
         entries = [(each.email, each.state) for each in places_of(id, now=days(0))]

@@ -10,7 +10,11 @@ from portal.extensions import db
 from portal.governance.bodies import rules
 from portal.governance.bodies.queries import seats as queries
 from portal.governance.bodies.rules import is_past
-from portal.governance.bodies.service.successions import HANDED_ON, following_seat, next_term
+from portal.governance.bodies.service.successions import (
+    HANDED_ON,
+    following_seat,
+    successor_of,
+)
 from portal.models import Body, BodySeat
 from portal.platform import signals
 
@@ -86,7 +90,7 @@ def stand_in_for(following: BodySeat, deputy: BodySeat, *, now: datetime) -> Bod
 
 def continuations(seat: BodySeat) -> Sequence[BodySeat]:
     """Return the seats in which a deputy goes on without a break, as when their member changes."""
-    following = next_term(seat) if seat.deputy_of_id and seat.reason == HANDED_ON else None
-    if following is None or following.starts_at != seat.ends_at:
-        return []
-    return [following, *continuations(following)]
+    following = successor_of(seat) if seat.deputy_of_id else None
+    if following and (following.person_id, following.starts_at) == (seat.person_id, seat.ends_at):
+        return [following, *continuations(following)]
+    return []

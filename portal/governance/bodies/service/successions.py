@@ -84,7 +84,7 @@ def next_term(seat: BodySeat) -> BodySeat | None:
 def require_one_successor(seat: BodySeat, person: Person, term: Term) -> None:
     """Refuse to hand a seat on for days on which it is somebody else's already."""
     other = successor_of(seat)
-    if other and other.person_id != person.id and term.meets(other):
+    if other and other.role is seat.role and other.person_id != person.id and term.meets(other):
         raise Mistake("email", Sentence(GOES_TO_ANOTHER, {"name": other.person.name}))
 
 
@@ -99,7 +99,8 @@ def likely_predecessors(seat: BodySeat) -> Sequence[BodySeat]:
         # A deputy's term ends with that of the seat, and for the same reason.
         of_deputy if seat.deputy_of_id else ~of_deputy,
     )
-    return db.session.scalars(handed_on.order_by(BodySeat.id).limit(1)).all()
+    own_first = handed_on.order_by(BodySeat.person_id != seat.person_id, BodySeat.id)
+    return db.session.scalars(own_first.limit(1)).all()
 
 
 def ask_who_follows(seat: BodySeat) -> None:
@@ -130,4 +131,11 @@ def dropped_successors(seat: BodySeat, *, now: datetime) -> Sequence[BodySeat]:
         dropped.body_id == seat.body_id, dropped.ends_at == dropped.starts_at, has_deputy
     )
     never_begun = db.session.scalars(query.order_by(dropped.id)).all()
-    return [each for each in never_begun if predecessors(each)[:1] == [seat]]
+    return [each for each in never_begun if was_to_follow(each, seat)]
+
+
+def was_to_follow(dropped: BodySeat, seat: BodySeat) -> bool:
+    """Tell whether a seat that never began was given to follow one, or as its holder's next."""
+    if earlier := predecessors(dropped):
+        return earlier[0] is seat
+    return dropped.person_id == seat.person_id and dropped.starts_at > seat.starts_at

@@ -7,7 +7,7 @@ from datetime import datetime, time, timedelta
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import ColumnElement, ScalarSelect, and_, func, or_, select, true
+from sqlalchemy import ColumnElement, ScalarSelect, Select, and_, func, or_, select, true
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
@@ -312,13 +312,18 @@ def people_to_call(of: BodyMeeting, *, now: datetime) -> Sequence[Person]:
     return db.session.scalars(people.order_by(Person.id)).all()
 
 
-def people_expected(of: BodyMeeting, *, now: datetime) -> Sequence[Person]:
-    """Return who is called to a meeting: not those whose term is over by then."""
-    sits_then = select(BodySeat.person_id).where(
+def select_seated(of: BodyMeeting) -> Select[UUID]:
+    """Select the people who have a term when a meeting begins."""
+    return select(BodySeat.person_id).where(
         BodySeat.body_id == of.body_id,
+        BodySeat.starts_at <= of.starts_at,
         or_(BodySeat.ends_at.is_(None), BodySeat.ends_at > of.starts_at),
     )
-    still_there = set(db.session.scalars(sits_then))
+
+
+def people_expected(of: BodyMeeting, *, now: datetime) -> Sequence[Person]:
+    """Return who is called to a meeting: not those whose term is over by then."""
+    still_there = set(db.session.scalars(select_seated(of)))
     return [each for each in people_to_call(of, now=now) if each.id in still_there]
 
 

@@ -5,7 +5,7 @@ from datetime import datetime
 from functools import partial
 from uuid import UUID
 
-from sqlalchemy import Select, delete, or_, select
+from sqlalchemy import Select, delete, select
 
 from portal.core.errors import present
 from portal.extensions import db
@@ -160,11 +160,7 @@ def release_former_holders(meeting: BodyMeeting, *, now: datetime) -> None:
     if of_members(meeting) or meeting.called_at is None or meeting.starts_at <= now:
         return
     called = select(Reminder.subject_id).where(Reminder.rule == call_rule(meeting))
-    seated = select(BodySeat.person_id).where(
-        BodySeat.body_id == meeting.body_id,
-        BodySeat.starts_at <= meeting.starts_at,
-        or_(BodySeat.ends_at.is_(None), BodySeat.ends_at > meeting.starts_at),
-    )
+    seated = queries.select_seated(meeting)
     former = select(Person).where(Person.id.in_(called), Person.id.not_in(seated), *is_notified())
     if people := db.session.scalars(former).all():
         renew_entry(meeting, now=now)

@@ -224,3 +224,67 @@ def test_who_leaves_before_a_meeting_is_released_though_a_term_is_to_come(
         update_deputies()
     letters = select(OutgoingMail.calendar).filter_by(recipient=liv.person.email)
     assert any("METHOD:CANCEL" in (each or "") for each in session.scalars(letters))
+
+
+def test_a_deputy_between_two_terms_is_not_called_and_released_over_and_over(
+    app, browser, session, make, give, group
+):
+    give("Per")
+    ola = give("Ola")
+    liv = give("Liv", ends_on=day(10), deputy_of_id=str(ola.id))
+    browser.fill("governance.hand_on_seat", {"starts_on": day(41)}, id=liv.id)
+    browser.send("governance.end_seat", id=ola.id)
+    meeting = make.BodyMeeting(body=group, state="planned", called_at=None, starts_at=days(20))
+    make.AgendaItem(meeting=meeting)
+    browser.fill("governance.call_meeting", id=meeting.id)
+    before = len(written(session))
+    session.commit()
+    for _run in range(2):
+        with app.app_context():
+            update_deputies()
+    assert len(written(session)) == before
+
+
+def test_who_moves_to_another_seat_can_get_a_deputy_for_that(browser, session, make, give):
+    per, liv = give("Per", role="chair", ends_on=day(10)), give("Liv", ends_on=day(10))
+    browser.fill("governance.hand_on_seat", {"email": make.Person().email}, id=liv.id)
+    browser.fill("governance.hand_on_seat", {"email": liv.person.email}, id=per.id)
+    options = browser.get("governance.appoint", slug="lab").select("#deputy_of_id option")
+    [chair] = [each["value"] for each in options if each.text.startswith("Liv, from")]
+    [seat] = principals(session, give("Dag", deputy_of_id=chair, starts_on=day(11)), 20)
+    assert (seat.person, seat.role) == (liv.person, "chair")
+
+
+def test_the_seat_of_a_member_who_becomes_the_chair_is_handed_on(browser, session, make, give):
+    liv, bo = give("Liv", ends_on=day(10)), make.Person()
+    chair = {"email": liv.person.email, "role": "chair", "starts_on": day(11), "ends_on": day(370)}
+    browser.fill("governance.appoint", chair, slug="lab")
+    browser.fill("governance.hand_on_seat", {"email": bo.email}, id=liv.id)
+    assert [each.role for each in seats(session, person_id=bo.id)] == ["member"]
+
+
+def test_a_deputy_goes_to_the_successor_when_a_next_term_is_withdrawn(browser, session, make, give):
+    liv, bo = give("Liv", ends_on=day(10)), make.Person()
+    second = appoint_again(browser, session, liv, 11)
+    dag = give("Dag", deputy_of_id=str(liv.id))
+    browser.send("governance.end_seat", id=second.id)
+    browser.fill("governance.hand_on_seat", {"email": bo.email}, id=liv.id)
+    assert [each.person for each in principals(session, dag, 20)] == [bo]
+
+
+def test_of_two_deputies_only_the_one_whose_seat_is_ended_goes(browser, session, give):
+    members = [give(name, ends_on=day(10)) for name in ("Liv", "Per")]
+    deputies = [give(f"For {each.person.name}", deputy_of_id=str(each.id)) for each in members]
+    for seat in members:
+        browser.fill("governance.hand_on_seat", id=seat.id)
+    browser.send("governance.end_seat", id=deputies[1].id)
+    assert [len(principals(session, each, 20)) for each in deputies] == [1, 0]
+
+
+def test_ending_a_deputys_seat_leaves_one_that_they_take_over(browser, session, give):
+    liv, per = give("Liv"), give("Per")
+    dag = give("Dag", deputy_of_id=str(liv.id), ends_on=day(10))
+    eva = give("Eva", deputy_of_id=str(per.id), ends_on=day(10))
+    browser.fill("governance.hand_on_seat", {"email": dag.person.email}, id=eva.id)
+    browser.send("governance.end_seat", id=dag.id)
+    assert principals(session, dag, 20) == [per]
