@@ -44,9 +44,7 @@ NO_SECOND_PLACE = N_(
     "%(applicant)s takes part in this cohort already, or did, and can be offered no second place."
     " Nothing was done."
 )
-NO_SECOND_OFFER = N_(
-    "%(applicant)s has an offer for this cohort already, by another call. Nothing was done."
-)
+NO_SECOND_OFFER = N_("%(applicant)s has an offer for this cohort already, by another call.")
 IN_IT_ALREADY = Sentence(N_("This company is in the cohort already, or was."))
 
 
@@ -59,8 +57,8 @@ def make_offer(
     if agreement is None:
         raise Refused(NO_AGREEMENT)
     require_no_place(application)
-    if cohort_queries.has_open_offer(call.cohort_id, application.organisation_id):
-        raise Refused(Sentence(NO_SECOND_OFFER, {"applicant": application.applicant_name}))
+    if reason := why_no_second_offer(application):
+        raise Refused(reason)
     places.take(call.cohort_id)
     offer = Offer(
         application=application,
@@ -72,6 +70,13 @@ def make_offer(
     )
     db.session.add(offer)
     return offer
+
+
+def why_no_second_offer(application: Application) -> Sentence | None:
+    """Say that a place in the cohort is held for the company already, if so."""
+    if cohort_queries.has_open_offer(application.call.cohort_id, application.organisation_id):
+        return Sentence(NO_SECOND_OFFER, {"applicant": application.applicant_name})
+    return None
 
 
 def require_no_place(application: Application) -> None:

@@ -117,6 +117,7 @@ def promote(application: Application, form: PromoteForm) -> ResponseReturnValue:
         application=application,
         next=form.next,
         earlier=earlier_place(application),
+        has_offer=service.why_no_second_offer(application),
         promised=rules.all_promised(
             queries.promised_places(cohort.id), cohort.capacity - cohort.held
         ),

@@ -39,6 +39,11 @@ def make(everybody: dict[str, Any], own: dict[str, Any], made: dict[str, Any]) -
     made["planned"].held = 1
     turned_down = maker.application("turned-down", ApplicationState.UNSUCCESSFUL)
     waiting = maker.application("waiting", ApplicationState.WAITLISTED, waiting_rank=1)
+    # In a cohort of its own: a company with an offer gets no second one.
+    waiting.call.cohort = factories.Cohort(
+        programme=made["programme"], manager=everybody["programmes"]
+    )
+    factories.Agreement(cohort_id=waiting.call.cohort.id, written_by_id=everybody["programmes"].id)
     reopened = maker.application("reopened", ApplicationState.IN_REVIEW, checked=True)
     corrected = maker.application("corrected", ApplicationState.SUBMITTED)
     maker.correct(corrected)

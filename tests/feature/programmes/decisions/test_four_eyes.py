@@ -119,7 +119,7 @@ def test_what_was_reworded_meanwhile_is_read_again_before_it_is_approved(
     page = browser.send(
         "programmes.approve_decision", {"edited_version": seen}, id=decision.id, expect=422
     )
-    assert "reworded since you opened" in page.text
+    assert "has changed since you opened" in page.text
     assert "Another word." in page.text
     assert decision.state is DecisionState.DRAFT
     assert page.select_one("[name=edited_version]")["value"] == str(decision.version)

@@ -221,5 +221,6 @@ def test_a_company_with_an_offer_gets_no_second_by_another_call(
         call=call, organisation=company, sent=True, state="waitlisted", waiting_rank=1
     )
     browser.sign_in(team)
-    page = browser.fill("programmes.promote", id=waiting.id, expect=409)
+    assert not browser.get("programmes.promote", id=waiting.id).select("main form")
+    page = browser.send("programmes.promote", {"reason": ""}, id=waiting.id, expect=409)
     assert ("has an offer for this cohort already" in page.text, call.cohort.held) == (True, 1)
