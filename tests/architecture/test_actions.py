@@ -27,7 +27,7 @@ LINES = {
     "members.verify": 2,  # the address, and who signs in with it
     "members.tier_request": 2,  # what was asked, and the membership that changes
     "mentors.end_mentoring": 2,  # the company with its mentor, and the hour that they had booked
-    "programmes.accept_offer": 3,  # the offer, the place that is taken, and another wait for one
+    "programmes.accept_offer": 2,  # the offer, and the place that is taken
     "programmes.end_participation": 3,  # a mentor and a booked hour end with it
     "programmes.finish_participation": 6,  # the same, and three open milestones
     "programmes.make_report_again": 2,  # the report that goes, and the one in its place

@@ -15,6 +15,7 @@ from portal.models import (
     StaffGrant,
     StaffRole,
 )
+from tests.factories import days
 from tests.feature.programmes.offers.records import BEFORE, ENDS
 from tests.feature.programmes.records import actions, adds_up, mails
 from tests.support.browser import data_to_submit
@@ -213,8 +214,8 @@ def test_nobody_signs_another_agreement_than_they_read(
     assert new.state is OfferState.ACCEPTED
 
 
-def test_a_company_with_an_offer_gets_no_second_by_another_call(
-    browser, make, team, offer, company
+def test_a_company_with_an_offer_gets_no_second_and_signing_ends_its_wait(
+    browser, make, team, offer, company, founder
 ):
     call = make.Call(cohort=offer.application.call.cohort, closed=True)
     waiting = make.Application(
@@ -224,3 +225,7 @@ def test_a_company_with_an_offer_gets_no_second_by_another_call(
     assert not browser.get("programmes.promote", id=waiting.id).select("main form")
     page = browser.send("programmes.promote", {"reason": ""}, id=waiting.id, expect=409)
     assert ("has an offer for this cohort already" in page.text, call.cohort.held) == (True, 1)
+    offer.expires_at = days(7)
+    browser.sign_in(founder)
+    browser.fill("programmes.accept_offer", {"agrees": "y"}, id=offer.application_id)
+    assert waiting.state is ApplicationState.PLACED_OTHERWISE
