@@ -64,6 +64,13 @@ def rejection_letters(delegate: Delegate, for_vacancy: Iterable[Person] = ()) ->
         N_("%(name)s cannot come to “%(event)s”"),
         (N_("We could not approve the registration of %(name)s for “%(event)s”."), WHY, ASK),
     )
+    return refusal_letters(delegate, own, other, for_vacancy=for_vacancy)
+
+
+def refusal_letters(
+    delegate: Delegate, own: LetterTemplate, other: LetterTemplate, *, for_vacancy: Iterable[Person]
+) -> list[Letter]:
+    """Write of a place that staff deny to all whom it concerns, and say whom to ask."""
     contact = name_contact(delegate.event)
     return [
         *to_both(delegate, own, other, contact=contact),
@@ -182,11 +189,7 @@ def cancellation_letters(delegate: Delegate, for_vacancy: Iterable[Person] = ())
         N_("The registration of %(name)s for “%(event)s” is cancelled"),
         (N_("We had to cancel the registration of %(name)s for “%(event)s”."), WHY, ASK),
     )
-    contact = name_contact(delegate.event)
-    return [
-        *to_both(delegate, own, other, contact=contact),
-        *(to_representative(delegate, each, other, contact=contact) for each in for_vacancy),
-    ]
+    return refusal_letters(delegate, own, other, for_vacancy=for_vacancy)
 
 
 def replacement_letters(delegate: Delegate) -> list[Letter]:

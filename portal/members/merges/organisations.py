@@ -97,13 +97,10 @@ def require_no_applicant(survivor: Organisation, duplicate: Organisation) -> Non
     applies = select(MembershipApplication.id).where(MembershipApplication.state.in_(OPEN_JOINING))
     if db.session.scalar(applies.filter_by(organisation_id=duplicate.id).limit(1)):
         raise Refused(APPLIES)
-    sent, day = (
-        applies.where(MembershipApplication.submitted_at.is_not(None)),
-        today(now=clock.now()),
-    )
-    if db.session.scalar(sent.filter_by(organisation_id=survivor.id).limit(1)) and any(
-        lasts_until(each, day) > day for each in latest_memberships(duplicate, day=day)
-    ):
+    day = today(now=clock.now())
+    is_member = any(lasts_until(each, day) > day for each in latest_memberships(duplicate, day=day))
+    sent = applies.where(MembershipApplication.submitted_at.is_not(None))
+    if is_member and db.session.scalar(sent.filter_by(organisation_id=survivor.id).limit(1)):
         raise Refused(APPLIES_BESIDE_MEMBER)
 
 
