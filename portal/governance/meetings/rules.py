@@ -29,9 +29,10 @@ SILENCE = timedelta(days=7)
 #: So long before a meeting its page leads to the video meeting at its top.
 JOINED_BEFORE = timedelta(minutes=30)
 DECISIONS = (ResolutionOutcome.ADOPTED, ResolutionOutcome.REJECTED)
-#: States in which the minutes are sent, and who came can change no more.
 NOT_HELD_YET = (BodyMeetingState.PLANNED, BodyMeetingState.CALLED)
+#: States in which the minutes are sent, and who came can change no more.
 MINUTES_SENT = (BodyMeetingState.MINUTED, BodyMeetingState.APPROVED)
+WERE_HELD = (BodyMeetingState.HELD, *MINUTES_SENT)
 NO_AGENDA = Sentence(N_("Put something on the agenda first."))
 PAST = Sentence(N_("This meeting lies in the past. Choose another time first."))
 TO_COME = Sentence(N_("The meeting has not begun yet."))

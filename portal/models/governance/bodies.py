@@ -162,11 +162,18 @@ def seat_counts(
 ) -> Sequence[ColumnElement[bool]]:
     """Return what is true of a seat that gives its rights at a moment."""
     among_rivals = exists().where(Body.id == BodySeat.body_id, Body.rivals).correlate(BodySeat)
+    accepted = or_(BodySeat.rules_id.is_not(None), ~among_rivals)
+    return (*seat_is_held(now=now, joined_by=joined_by), accepted)
+
+
+def seat_is_held(
+    *, now: datetime | BindParameter[datetime], joined_by: datetime | None = None
+) -> Sequence[ColumnElement[bool]]:
+    """Return what is true of a seat that somebody has at a moment, rules accepted or not."""
     return (
         BodySeat.starts_at <= now,
         or_(BodySeat.ends_at.is_(None), BodySeat.ends_at > now),
         or_(BodySeat.organisation_id.is_(None), belongs_there(now=now, joined_by=joined_by)),
-        or_(BodySeat.rules_id.is_not(None), ~among_rivals),
     )
 
 

@@ -7,13 +7,13 @@ from datetime import datetime, time, timedelta
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import ColumnElement, ScalarSelect, Select, and_, func, or_, select, true
+from sqlalchemy import ColumnElement, ScalarSelect, Select, and_, false, func, or_, select, true
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
 from portal.governance.meetings.audit_actions import MeetingAction
-from portal.governance.meetings.rules import NOT_HELD_YET
+from portal.governance.meetings.rules import NOT_HELD_YET, WERE_HELD
 from portal.models import (
     Actor,
     AgendaItem,
@@ -37,6 +37,7 @@ from portal.models import (
     seat_counts,
     stepped_out_of,
 )
+from portal.models.governance.bodies import seat_is_held
 from portal.models.members.people import is_notified
 from portal.platform import language
 from portal.platform.paging import Order, PageOfRows, page
@@ -276,8 +277,11 @@ def counts_at(of: BodyMeeting, *, that_day: bool, now: datetime) -> ColumnElemen
     came = true() if that_day else MeetingAttendance.presence == Presence.PRESENT
     # A role in an organisation begins on the day it is entered, so perhaps after such a meeting.
     joined_by = now if of.called_elsewhere else None
+    # The body may have asked for the rules on competition only after the meeting.
+    noted = MeetingAttendance.presence != Presence.COMING if of.state in WERE_HELD else false()
     return or_(
         and_(*seat_counts(now=min(now, of.starts_at), joined_by=joined_by)),
+        and_(noted, *seat_is_held(now=min(now, of.starts_at), joined_by=joined_by)),
         and_(came, *seat_counts(now=min(now, evening), joined_by=joined_by)),
     )
 

@@ -62,6 +62,7 @@ NOT_TOLD = Sentence(
     N_("This came on the agenda after the meeting began. It can be taken note of or put off.")
 )
 NO_VOTE = Sentence(N_("They were not there for this item, or had no vote on it."))
+SAME_SEAT = N_("%(name)s has voted for the same member. Only one deputy can.")
 NO_DAY = Sentence(N_("Only what was adopted is carried out. Leave the day empty."))
 NOT_OPEN = Sentence(
     N_("Nothing is to be done about this: it was not adopted, was replaced, or is done.")
@@ -147,11 +148,16 @@ def require_earlier(old: Resolution | None, *, than: date) -> None:
 
 
 def require_voters(seats: Sequence[BodySeat], votes: Sequence[NamedVote]) -> None:
-    """Refuse the vote of somebody who was not there for an item, or had none."""
-    voters = {seat.id for seat in seats}
+    """Refuse the vote of somebody who was not there or had none, and a second one for a seat."""
+    voters = {seat.id: seat for seat in seats}
+    voted_for: dict[UUID, BodySeat] = {}
     for vote in votes:
-        if vote.seat_id not in voters:
+        seat = voters.get(vote.seat_id)
+        if seat is None:
             raise Mistake(name_vote(vote.seat_id), NO_VOTE)
+        first = voted_for.setdefault(seat.deputy_of_id or seat.id, seat)
+        if first is not seat:
+            raise Mistake(name_vote(seat.id), Sentence(SAME_SEAT, {"name": first.person.name}))
 
 
 def name_vote(seat_id: UUID) -> str:

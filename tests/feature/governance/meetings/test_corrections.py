@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
-from portal.models import FollowUp, Resolution
+from portal.models import BodyMeetingState, FollowUp, Resolution
 from tests.factories.members import today
 
 
@@ -48,3 +48,15 @@ def test_everybody_hears_that_a_proposal_is_gone(browser, meeting, kari, per, ma
     answers = {"purpose": "discuss", "proposal": ""}
     browser.fill("governance.edit_item", answers, id=meeting.items[0].id)
     assert per.email in [letter.recipient for letter in mails()]
+
+
+def test_minutes_of_a_meeting_before_the_rules_on_competition_count_all_who_came(
+    browser, make, board, past_meeting, loan
+):
+    board.rivals = True
+    browser.sign_in(make.staff("membership"))
+    item = past_meeting.items[0]
+    browser.fill("governance.write_minutes", {"minutes_text": "All agreed."}, id=item.id)
+    browser.press("governance.meeting", "Send the minutes", id=past_meeting.id)
+    assert past_meeting.state is BodyMeetingState.MINUTED
+    assert (past_meeting.approved_votes_there, past_meeting.approved_votes_in_all) == (3, 3)

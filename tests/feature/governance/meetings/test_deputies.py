@@ -4,7 +4,15 @@ import pytest
 from sqlalchemy import select
 
 from portal.governance.meetings import jobs
-from portal.models import BodyKind, BodyMeetingState, BodySeat, PersonState
+from portal.models import (
+    BodyKind,
+    BodyMeetingState,
+    BodySeat,
+    MeetingAttendance,
+    PersonState,
+    Presence,
+    Resolution,
+)
 from tests.factories.base import days
 from tests.feature.governance.meetings.conftest import seats
 from tests.feature.governance.meetings.test_undoing import sequence
@@ -139,3 +147,19 @@ def test_a_former_officer_of_the_assembly_stays_called_as_a_member(browser, sess
     mails()
     browser.fill("governance.edit_meeting", {"place": "Room 9"}, id=meeting.id)
     assert not [each for each in mails() if "METHOD:CANCEL" in each.calendar]
+
+
+def test_of_two_deputies_of_a_member_only_one_votes(
+    browser, make, session, past_meeting, seat, elect, kari
+):
+    session.scalars(select(MeetingAttendance).filter_by(seat=seat)).one().presence = Presence.ABSENT
+    first, second = (elect(name, deputy_of=seat) for name in ("Liv Aas", "Ola Berg"))
+    for deputy in (first, second):
+        make.MeetingAttendance(meeting=past_meeting, seat=deputy)
+    browser.sign_in(kari)
+    one = {"outcome": "adopted", f"vote_{second.id.hex}": "no"}
+    both = one | {f"vote_{first.id.hex}": "no"}
+    page = browser.fill("governance.resolve", both, expect=422, id=past_meeting.items[0].id)
+    assert "Liv Aas has voted for the same member." in page.text
+    browser.fill("governance.resolve", one, id=past_meeting.items[0].id)
+    assert [vote.seat for vote in session.scalars(select(Resolution)).one().named_votes] == [second]
