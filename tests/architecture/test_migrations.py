@@ -17,7 +17,7 @@ from flask import Flask
 from portal import create_app
 from portal.core import clock
 from portal.extensions import db
-from portal.models import Application, AuditEvent, Base, HelpRequest, Indicator, VatCode
+from portal.models import Application, AuditEvent, Base, HelpRequest, Indicator, Milestone, VatCode
 from portal.models.search import include_name
 from tests import factories
 from tests.support.databases import settings, temporary_database
@@ -304,3 +304,24 @@ def test_the_review_of_the_strategy_gets_its_aim(migrated):
             ).all()
         db.engine.dispose()
     assert aims == [100, None]
+
+
+def test_earlier_milestones_find_the_template_of_their_programme_by_its_title(migrated):
+    with migrated.app_context():
+        with sa.orm.Session(db.engine) as session, factories.filling(session):
+            factories.set_up()
+            given = factories.Milestone(title="A pitch")
+            factories.Milestone(title="A pitch elsewhere", participation=given.participation)
+            factories.MilestoneTemplate(title="A pitch elsewhere")
+            programme_id = given.participation.cohort.programme.id
+            template = factories.MilestoneTemplate(title="A pitch", programme_id=programme_id)
+            session.commit()
+            expected = [template.id, None]
+        db.engine.dispose()
+    downgrade(migrated, "0111")
+    upgrade(migrated)
+    with migrated.app_context():
+        with db.engine.connect() as connection:
+            in_order = sa.select(Milestone.template_id).order_by(Milestone.title)
+            assert connection.scalars(in_order).all() == expected
+        db.engine.dispose()

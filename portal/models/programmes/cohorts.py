@@ -137,6 +137,7 @@ class Milestone(WithReason, Row):
     __table_args__ = (
         Index(None, "participation_id", "due_on"),
         Index(None, "state", "due_on"),
+        Index(None, "template_id"),
         CheckConstraint(
             "(state IN ('achieved')) = (assessed_at IS NOT NULL)", name="assessed_iff_achieved"
         ),
@@ -146,6 +147,9 @@ class Milestone(WithReason, Row):
     title: Mapped[str]
     description: Mapped[str] = mapped_column(default="")
     owner_id: Mapped[UUID | None] = mapped_column(ForeignKey("person.id"))
+    template_id: Mapped[UUID | None] = mapped_column(
+        ForeignKey("milestone_template.id", ondelete="SET NULL")
+    )
     original_due_on: Mapped[date]
     due_on: Mapped[date]
     state: Mapped[MilestoneState] = mapped_column(default=MilestoneState.PLANNED)

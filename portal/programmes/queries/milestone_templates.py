@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 from datetime import date, timedelta
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 
 from portal.core.errors import present
 from portal.extensions import db
@@ -41,11 +41,18 @@ def day_of(template: MilestoneTemplate, cohort: Cohort) -> date:
     return cohort.starts_on + timedelta(days=template.days_after)
 
 
-def with_milestone(title: str, companies: Collection[Participation]) -> Collection[UUID]:
-    """Return which companies have a milestone of this title, unless it was dropped."""
+def is_from(template: MilestoneTemplate) -> ColumnElement[bool]:
+    """Return the condition for a milestone that was given from a template, or has its title."""
+    return (Milestone.template_id == template.id) | (Milestone.title == template.title)
+
+
+def with_milestone(
+    template: MilestoneTemplate, companies: Collection[Participation]
+) -> Collection[UUID]:
+    """Return which companies have the milestone of a template, unless it was dropped."""
     statement = select(Milestone.participation_id).where(
         Milestone.participation_id.in_([each.id for each in companies]),
-        Milestone.title == title,
+        is_from(template),
         Milestone.state != MilestoneState.DROPPED,
     )
     return set(db.session.scalars(statement))
@@ -58,7 +65,7 @@ def lock_open_milestones(
     places = select(Participation.id).where(Participation.cohort_id == cohort.id)
     statement = select(Milestone).where(
         Milestone.participation_id.in_(places),
-        Milestone.title == template.title,
+        is_from(template),
         Milestone.due_on == due_on,
         Milestone.state.in_(EDITABLE),
     )

@@ -107,17 +107,20 @@ def give(
     """
     if not policy.runs(actor, cohort):
         raise NotAllowed
-    words = {each.title: words_in(cohort, each, due_on=due_on, now=now) for each in templates}
+    words = {each: words_in(cohort, each, due_on=due_on, now=now) for each in templates}
     companies = chosen_companies(cohort, ids, actor=actor)
     for company in sorted(companies, key=lambda each: each.id):
         lock(company)
     people = people_to_notify(companies, now=now)
-    have_it = {title: queries.with_milestone(title, companies) for title in words}
+    have_it = {each: queries.with_milestone(each, companies) for each in words}
     number = 0
     for company in companies:
-        new = [words[title] for title in words if company.id not in have_it[title]]
-        if new:
-            planned = [milestones.plan(company, each, actor=actor, now=now) for each in new]
+        planned = []
+        for template in (each for each in words if company.id not in have_it[each]):
+            milestone = milestones.plan(company, words[template], actor=actor, now=now)
+            milestone.template_id = template.id
+            planned.append(milestone)
+        if planned:
             mail.queue(*letters.new_milestones(planned, people[company.id]))
             number += 1
     return number
