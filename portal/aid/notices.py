@@ -33,7 +33,7 @@ POSTCODE = re.compile(r"\b[0-9]{4}\Z")
 
 
 def write_notice(entry: AidEntry, *, now: datetime) -> bytes:
-    """Write the notice of a grant; it says the same until something is taken back."""
+    """Write the notice of a grant; its sums and terms stay until something is taken back."""
     title = translate(N_("Notice of aid"))
     last = [entry, *reversals(entry)][-1]
     return write_pdf("letter", title, contents(entry), at=min(last.created_at, now))

@@ -4,7 +4,7 @@ import json
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
-from itertools import combinations
+from itertools import combinations, zip_longest
 from typing import Any
 
 #: The fewest companies that a disclosed total, or a difference of totals, may cover.
@@ -233,6 +233,12 @@ def changed_lists(
     Their first column says whether a line stood in the earlier report, or would `now`.
     """
     now = {section.key: section for section in today}
+    changed = [
+        with_present_names(was, now[was.key])
+        for was in earlier
+        if was.key in now and [*was.columns] == [*now[was.key].columns]
+        if changed_numbers([was], [now[was.key]])
+    ]
     return [
         replace(
             was, numbers=(), columns=["which_report", *was.columns], records=(),
@@ -241,10 +247,21 @@ def changed_lists(
                 *(["now", *row] for row in lines_only_in(now[was.key], was)),
             ],
         )
-        for was in earlier
-        if was.key in now and [*was.columns] == [*now[was.key].columns]
-        if changed_numbers([was], [now[was.key]])
+        for was in changed
     ]  # fmt: skip
+
+
+def with_present_names(was: ReportSection, today: ReportSection) -> ReportSection:
+    """Return an earlier section with the names of today: a line that was renamed is the same."""
+    latest = dict(zip(today.records, today.rows, strict=False))
+    rows = [
+        [
+            latest.get(record, row)[place] if column in {"company", "cohort", "mentor"} else value
+            for place, (column, value) in enumerate(zip(was.columns, row, strict=True))
+        ]
+        for record, row in zip_longest(was.records, was.rows, fillvalue="")
+    ]
+    return replace(was, rows=rows)
 
 
 def lines_only_in(one: ReportSection, other: ReportSection) -> Sequence[Sequence[object]]:

@@ -142,3 +142,15 @@ def test_zeros_beside_a_public_total_are_kept_back_but_not_in_what_was_handed_ov
     total = ReportNumber(key="all", value=4, who=who, hides_zeros=hides_zeros)
     numbers = [total, counted("0", "abcd", "all"), counted("1", "", "all")]
     assert disclosed_keys(numbers, {"0": [dict.fromkeys("abc", 1)]}) == told
+
+
+def test_a_line_whose_company_was_only_renamed_does_not_differ():
+    def listed(**rows):
+        return ReportSection(
+            key="hours", numbers=[ReportNumber(key="a", value=len(rows))],
+            columns=("company", "hours"), rows=list(rows.values()), records=list(rows),
+        )  # fmt: skip
+
+    was, now = listed(a=["Ask", 1], b=["Dun", 1]), listed(a=["Alm", 1], b=["Dun", 2], c=["Elm", 1])
+    [section] = changed_lists([was], [now])
+    assert section.rows == [["last", "Dun", 1], ["now", "Dun", 2], ["now", "Elm", 1]]
