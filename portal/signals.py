@@ -9,7 +9,7 @@ from portal.governance.meetings.service import meetings
 from portal.governance.votes.service import deputies
 from portal.initiatives.service import initiatives
 from portal.members.memberships.service import benefits
-from portal.members.organisations.service import successions
+from portal.members.organisations.service import company_records, successions
 from portal.news.service import articles
 from portal.platform import signals
 from portal.programmes.service import (
@@ -55,6 +55,9 @@ def init_app() -> None:
         withdrawal.end_applications_of_duplicate,
         articles.note_merge,
         cohorts.end_waits_of_survivor,
+    )
+    hook_into(
+        signals.ORGANISATION_RENAMED, company_records.follow_rename, place_owners.follow_rename
     )
     hook_into(signals.REPORT_LISTS_EXPIRED, funder_reports.freeze_disclosure)
     hook_into(signals.SEAT_GIVEN, meetings.call_newcomer)

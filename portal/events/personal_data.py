@@ -43,6 +43,15 @@ def theirs(whose: DataSubject) -> ColumnElement[bool]:
     return (Delegate.person_id == whose.id) | Delegate.email.in_(whose.addresses) | is_vacant
 
 
+def names_as_replaced(whose: DataSubject) -> ColumnElement[bool]:
+    """Return the condition for places that name somebody as their last holder, by any name."""
+    passed_on = select(FormerDelegate.delegate_id).where(
+        FormerDelegate.person_id == whose.id, PASSED_ON
+    )
+    by_name = Delegate.replaced_name.in_([whose.name] if whose.name else [])
+    return by_name | (Delegate.id.in_(passed_on) & (Delegate.replaced_name != ""))
+
+
 HOLDINGS = (
     DataCategory(
         key="events",
@@ -68,7 +77,7 @@ HOLDINGS = (
         key="event_names_replaced",
         label=N_("Their name where a colleague took their place"),
         model=Delegate,
-        belongs_to=lambda whose: Delegate.replaced_name.in_([whose.name] if whose.name else []),
+        belongs_to=names_as_replaced,
         on_erasure=Erasure.NAMELESS,
         reason=N_("It was for colleagues, and is needed no more."),
         cleared={"replaced_name": ""},

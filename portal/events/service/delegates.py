@@ -211,8 +211,12 @@ def substitute(delegate: Delegate, new: Substitute, *, actor: Actor, now: dateti
         return
     if registered_addresses(delegate.event_id, [email], owners, besides=delegate.id):
         raise Mistake("email", registrations.why_taken(delegate.event_id, email))
-    farewell = letters.replacement_letters(delegate) if email != delegate.email else []
     former_id, person = delegate.person_id, owners.get(email)
+    if person and person.id == former_id and email != delegate.email:  # another of their addresses
+        delegate.email = email
+        correct(delegate, name=name, phone=new.phone, title=new.title, actor=actor, now=now)
+        return
+    farewell = letters.replacement_letters(delegate) if email != delegate.email else []
     delegate.replaced_name = delegate.name
     delegate.name, delegate.email = name, email
     delegate.phone, delegate.title = new.phone, new.title

@@ -1,4 +1,4 @@
-"""Whose places are when accounts change: an address is proven, somebody leaves, or is erased."""
+"""Whose places are when an address is proven, somebody leaves or is erased, or a name changes."""
 
 from datetime import datetime
 from uuid import UUID
@@ -18,6 +18,7 @@ from portal.models import (
     EmailAddress,
     Event,
     FormerDelegate,
+    Organisation,
     Person,
 )
 from portal.platform import mail
@@ -73,6 +74,25 @@ def give_up_places(person_id: UUID, organisation_id: UUID, *, now: datetime) -> 
         save_former_holder(delegate, person_id, now=now)
         people = people_who_bind(organisation_id, now=now)
         mail.queue(*(vacancy_letter(delegate, person) for person in people))
+
+
+def follow_rename(organisation_id: UUID, *, now: datetime) -> None:
+    """Give an organisation's places at events to come its present name; past ones keep theirs."""
+    organisation = db.session.get_one(Organisation, organisation_id)
+    outdated = (
+        select(Delegate)
+        .join(Event, Event.id == Delegate.event_id)
+        .where(
+            Delegate.organisation_id == organisation_id,
+            Delegate.organisation_name != organisation.display_name,
+            Event.ends_at > now,
+        )
+        .order_by(Delegate.id)
+        .with_for_update(of=Delegate)
+    )
+    for delegate in db.session.scalars(outdated).all():
+        delegate.organisation_name = organisation.display_name
+        delegate.organisation_key = organisation.name_key
 
 
 def end_with_account(person: Person, *, now: datetime) -> None:

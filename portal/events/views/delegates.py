@@ -136,8 +136,10 @@ def withdraw(delegate: Delegate) -> ResponseReturnValue:
 def substitute(delegate: Delegate, form: SubstituteForm) -> ResponseReturnValue:
     """Give the place to a colleague."""
     if form.accepted:
-        new = form.substitute()
+        new, holder, address = form.substitute(), delegate.person, delegate.email
         service.substitute(delegate, new, actor=current_actor(), now=request_time())
+        if holder and holder is delegate.person and address != delegate.email:
+            return redirect_with_message(delegate.id, _("Saved."))
         return redirect_with_message(
             delegate.id, _("The place is %(name)s’s now. Both are told.", name=new.name)
         )

@@ -108,9 +108,9 @@ class Delegate(WithReason, Named):
 
     It changes state only through its workflow, in `portal.events.service`. `waiting_number` is the
     order in which people of one event began to wait; it and `waitlisted_at` stay when the waiting
-    is over. The price is what the ticket cost when it was taken. `organisation_name` is as it was
-    then: lists sort by its key. Who comes by themselves has none. `sequence` and `updated_at` are
-    for calendars.
+    is over. The price is what the ticket cost when it was taken. `organisation_name` stays once the
+    event is over: lists sort by its key. Who comes by themselves has none. `sequence` and
+    `updated_at` are for calendars.
     """
 
     __tablename__ = "delegate"

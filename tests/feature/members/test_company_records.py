@@ -233,3 +233,13 @@ def test_news_of_a_change_keeps_the_day_of_the_last_answer(answers, company, ask
     answers.statuses[f"/enheter/{LYD}"] = 500
     assert ask_later(1).asked_at == asked_at
     assert ask_later(1, told(LYD, "FJORDLYD AS", konkurs=True)).bankrupt
+
+
+def test_a_name_that_staff_typed_as_the_register_has_it_leaves_the_desk(
+    app, browser, make, session, answers, company
+):
+    ask(app, session, answers, told(LYD, "FJORDLYD NORGE AS"))
+    browser.sign_in(make.staff("membership"))
+    for name, is_news in (("Fjordlyd Sør AS", True), ("Fjordlyd Norge AS", False)):
+        browser.fill("members.identity", {"legal_name": name}, slug=company.slug)
+        assert ("says something new" in browser.get("site.desk").text) is is_news

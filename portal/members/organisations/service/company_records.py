@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Sequence
 from datetime import datetime, timedelta
+from uuid import UUID
 
 from sqlalchemy import Select, or_, select, update
 
@@ -144,6 +145,14 @@ def take_name(record: CompanyRecord, *, actor: Actor, now: datetime) -> None:
     wanted = identity_proposals.Identity(**(vars(identity) | {"legal_name": record.name}))
     identity_proposals.change_identity(organisation, wanted, actor=actor, now=now)
     record.news_since = None
+
+
+def follow_rename(organisation_id: UUID, *, now: datetime) -> None:
+    """Take a record from the desk once its organisation has the name that the register says."""
+    record = db.session.scalar(select(CompanyRecord).filter_by(organisation_id=organisation_id))
+    has_its_name = record and organisation_key(record.name) == record.organisation.legal_key
+    if record and has_its_name and not record.ended:
+        record.news_since = None
 
 
 def leave(record: CompanyRecord, *, actor: Actor, now: datetime) -> None:

@@ -33,7 +33,7 @@ from portal.models import (
     ProposalState,
     StaffRole,
 )
-from portal.platform import audit, mail
+from portal.platform import audit, mail, signals
 from portal.platform.audit import About
 
 NOTHING = Sentence(N_("This is what we have already. Change what should be different."))
@@ -155,7 +155,7 @@ def replace(organisation: Organisation, *, actor: Actor, now: datetime) -> None:
     db.session.flush()
 
 
-def apply(organisation: Organisation, identity: Identity) -> None:
+def apply(organisation: Organisation, identity: Identity, *, now: datetime) -> None:
     """Give an organisation its new identity. Its address stays, so that links go on working.
 
     What a register said of another number goes; it is asked about the new one.
@@ -169,6 +169,7 @@ def apply(organisation: Organisation, identity: Identity) -> None:
     for name, value in asdict(identity).items():
         setattr(organisation, name, value)
     db.session.flush()
+    signals.send(signals.ORGANISATION_RENAMED, organisation.id, now=now)
 
 
 def change_identity(
@@ -180,7 +181,7 @@ def change_identity(
     lock(organisation.id)
     if identity == identity_of(organisation):
         raise Mistake("display_name", NOTHING)
-    apply(organisation, identity)
+    apply(organisation, identity, now=now)
     if row := open_proposal(organisation):
         write = identity_proposals.changed_by_staff
         if identity == identity_of(row):
@@ -199,7 +200,7 @@ def accept_proposal(row: OrganisationProposal, *, actor: Actor, now: datetime) -
     step = PROPOSAL.make("accept", row, actor=actor, now=now)
     record_answer(row, actor=actor, now=now)
     try:
-        apply(row.organisation, identity_of(row))
+        apply(row.organisation, identity_of(row), now=now)
     except Mistake as mistake:
         raise Refused(mistake.reason) from mistake
     mail.queue(

@@ -29,7 +29,7 @@ from portal.models import (
     SizeClass,
     Tag,
 )
-from portal.platform import audit, files, mail
+from portal.platform import audit, files, mail, signals
 from portal.platform.audit import About
 from portal.platform.files import Upload
 from portal.platform.newcomers import BLOCKED
@@ -224,10 +224,13 @@ def edit_organisation(
         identity_proposals.propose_names(row, names, actor=actor, now=now)
     else:
         identity_proposals.follow_rename(row, {name: values[name] for name in NAMES})
+    renamed = any(getattr(row, name) != values[name] for name in NAMES if name in values)
     for name, value in values.items():
         setattr(row, name, value)
     row.tags = list(tags)
     bump_version(row)
+    if renamed:
+        signals.send(signals.ORGANISATION_RENAMED, row.id, now=now)
     if logo:
         save_logo(row, logo, actor=actor)
     elif removes_logo:
