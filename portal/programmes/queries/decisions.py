@@ -119,13 +119,14 @@ class ApprovedDecisions:
     decisions: Sequence[ApplicationDecision]
 
     @property
+    def offered_for(self) -> Sequence[Application]:
+        """The applications that are answered with an offer."""
+        return [each.application for each in self.decisions if each.outcome is Outcome.OFFER]
+
+    @property
     def offered_to(self) -> Sequence[Organisation]:
         """The organisations that are offered a place."""
-        return [
-            each.application.organisation
-            for each in self.decisions
-            if each.outcome is Outcome.OFFER
-        ]
+        return [each.organisation for each in self.offered_for]
 
     @property
     def offers(self) -> int:

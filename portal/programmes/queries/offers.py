@@ -5,7 +5,7 @@ from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import Select, func, or_, select
-from sqlalchemy.orm import joinedload
+from sqlalchemy.orm import aliased, joinedload
 from sqlalchemy.orm.interfaces import ORMOption
 
 from portal.core.errors import present
@@ -75,15 +75,26 @@ def lock_open_offer(application: Application) -> Offer | None:
 
 
 def next_on_waiting_list(cohort_id: UUID) -> Application | None:
-    """Return who is next on a cohort's waiting list, if anybody waits."""
+    """Return who is next on a cohort's waiting list; who has an offer by another call is last."""
     statement = (
         select(Application)
         .join(Application.call)
         .where(Call.cohort_id == cohort_id, Application.state == ApplicationState.WAITLISTED)
+        .order_by(Application.organisation_id.in_(select_offered_companies(cohort_id)))
         .order_by(Application.waiting_rank, Application.submitted_at, Application.id)
         .limit(1)
     )
     return db.session.scalar(statement)
+
+
+def select_offered_companies(cohort_id: UUID) -> Select[UUID]:
+    """Select the companies for which a place in a cohort is held until they answer."""
+    offered = aliased(Application)
+    return (
+        select(offered.organisation_id)
+        .join(Offer, Offer.application_id == offered.id)
+        .where(Offer.cohort_id == cohort_id, Offer.state == OfferState.OPEN)
+    )
 
 
 def select_promised_places() -> Select[int]:

@@ -45,6 +45,7 @@ NO_SECOND_PLACE = N_(
     " Nothing was done."
 )
 NO_SECOND_OFFER = N_("%(applicant)s has an offer for this cohort already, by another call.")
+NO_SECOND_OFFER_MADE = N_("%(applicant)s has an offer for this cohort already. Nothing was done.")
 IN_IT_ALREADY = Sentence(N_("This company is in the cohort already, or was."))
 
 
@@ -57,8 +58,8 @@ def make_offer(
     if agreement is None:
         raise Refused(NO_AGREEMENT)
     require_no_place(application)
-    if reason := why_no_second_offer(application):
-        raise Refused(reason)
+    if why_no_second_offer(application):
+        raise Refused(Sentence(NO_SECOND_OFFER_MADE, {"applicant": application.applicant_name}))
     places.take(call.cohort_id)
     offer = Offer(
         application=application,
@@ -72,11 +73,14 @@ def make_offer(
     return offer
 
 
-def why_no_second_offer(application: Application) -> Sentence | None:
-    """Say that a place in the cohort is held for the company already, if so."""
-    if cohort_queries.has_open_offer(application.call.cohort_id, application.organisation_id):
-        return Sentence(NO_SECOND_OFFER, {"applicant": application.applicant_name})
-    return None
+def why_no_second_offer(*applications: Application) -> Sentence | None:
+    """Say for which of a call's applicants a place in the cohort is held already, if for any."""
+    if not applications:
+        return None
+    offered = queries.select_offered_companies(applications[0].call.cohort_id)
+    have_one = set(db.session.scalars(offered))
+    name = next((a.applicant_name for a in applications if a.organisation_id in have_one), None)
+    return None if name is None else Sentence(NO_SECOND_OFFER, {"applicant": name})
 
 
 def require_no_place(application: Application) -> None:

@@ -229,3 +229,18 @@ def test_a_company_with_an_offer_gets_no_second_and_signing_ends_its_wait(
     browser.sign_in(founder)
     browser.fill("programmes.accept_offer", {"agrees": "y"}, id=offer.application_id)
     assert waiting.state is ApplicationState.PLACED_OTHERWISE
+
+
+def test_a_second_offer_is_named_before_decisions_are_published(
+    browser, make, team, offer, company
+):
+    call = make.Call(cohort=offer.cohort, closed=True)
+    make.ApplicationDecision(
+        application=make.Application(call=call, reviewed=True, organisation=company),
+        state="approved", approved_by_id=team.id, approved_at=offer.offered_at,
+    )  # fmt: skip
+    browser.sign_in(team)
+    page = browser.get("programmes.publish_decisions", id=call.id)
+    assert "has an offer for this cohort already" in page.text
+    page = browser.fill("programmes.publish_decisions", id=call.id, expect=409)
+    assert "Nothing was done." in page.text

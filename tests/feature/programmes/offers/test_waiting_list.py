@@ -209,3 +209,12 @@ def test_who_waited_when_places_were_not_kept_does_not_return(browser, session, 
     assert not page.select("[name=waits_again]")
     browser.send("programmes.end_participation", AGAIN, id=taken_in.id)
     assert taken_in.application.state is ApplicationState.ACCEPTED
+
+
+def test_who_has_an_offer_by_another_call_is_not_passed_over(browser, make, team, offer, company):
+    waits = {"call": make.Call(cohort=offer.cohort, closed=True), "state": "waitlisted"}
+    make.Application(organisation=company, sent=True, waiting_rank=1, **waits)
+    second = make.Application(sent=True, waiting_rank=2, **waits)
+    browser.sign_in(team)
+    browser.fill("programmes.promote", id=second.id)
+    assert second.open_offer
