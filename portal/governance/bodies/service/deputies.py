@@ -13,6 +13,7 @@ from portal.governance.bodies.rules import is_past
 from portal.governance.bodies.service.successions import (
     HANDED_ON,
     following_seat,
+    is_alike,
     successor_of,
 )
 from portal.models import Body, BodySeat
@@ -91,6 +92,7 @@ def stand_in_for(following: BodySeat, deputy: BodySeat, *, now: datetime) -> Bod
 def continuations(seat: BodySeat) -> Sequence[BodySeat]:
     """Return the seats in which a deputy goes on without a break, as when their member changes."""
     following = successor_of(seat) if seat.deputy_of_id else None
-    if following and (following.person_id, following.starts_at) == (seat.person_id, seat.ends_at):
-        return [following, *continuations(following)]
-    return []
+    if following is None or not is_alike(following, seat):
+        return []
+    goes_on = (following.person_id, following.starts_at) == (seat.person_id, seat.ends_at)
+    return [following, *continuations(following)] if goes_on else []

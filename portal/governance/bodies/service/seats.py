@@ -63,6 +63,7 @@ TERM_OVER, IS_NEWS = "body_seat.over", timedelta(days=30)
 HAS_THE_ROLE = ("role", "deputy_of_id")
 IS_THE_SAME = (*HAS_THE_ROLE, "organisation_id", "votes")
 OVER = Sentence(N_("This seat has ended already."))
+NOT_YET = N_("The seat of %(name)s begins on %(day)s. Choose that day or a later one.")
 CLOSED = Sentence(N_("This account is closed."))
 BEGINS_LATER = N_("The seat counts from %(day)s.")
 NOT_THERE_YET = N_(
@@ -171,6 +172,7 @@ def give_seat(
         raise Mistake("email", CLOSED)
     term = rules.term_between(terms.days, zone=language.zone(), now=now)
     principal_id = seat_at(terms.deputy_of_id, term.starts_at)
+    require_begun(principal_id, by=max(now, term.starts_at))
     seat = BodySeat(
         body_id=body.id, person_id=person.id, organisation_id=terms.organisation_id,
         role=terms.role, votes=terms.votes, deputy_of_id=principal_id,
@@ -189,6 +191,14 @@ def give_seat(
         stop_waiting(body, seat, beside=others)
         take_over_deputies(body, seat, beside=others, now=now)
     return seat
+
+
+def require_begun(principal_id: UUID | None, *, by: datetime) -> None:
+    """Refuse a deputy before the seat for which they stand in: they would be a vote too many."""
+    principal = principal_id and db.session.get_one(BodySeat, principal_id)
+    if principal and principal.starts_at > by:
+        day = language.day_of(principal.starts_at, language.zone())
+        raise Mistake("starts_on", Sentence(NOT_YET, {"name": principal.person.name, "day": day}))
 
 
 def announce(seat: BodySeat, *, now: datetime) -> None:

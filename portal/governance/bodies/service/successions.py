@@ -52,7 +52,14 @@ def successor_of(seat: BodySeat) -> BodySeat | None:
         BodySeat.ends_at.is_distinct_from(BodySeat.starts_at),
     )
     in_order = db.session.scalars(later.order_by(BodySeat.starts_at, BodySeat.id)).all()
-    return next((each for each in in_order if predecessors(each)[:1] == [seat]), None)
+    following = [each for each in in_order if predecessors(each)[:1] == [seat]]
+    # Its holder may go on in another role while somebody else gets the seat itself.
+    return min(following, key=lambda each: not is_alike(each, seat), default=None)
+
+
+def is_alike(one: BodySeat, other: BodySeat) -> bool:
+    """Tell whether two seats have the same role, and both or neither are a deputy's."""
+    return one.role is other.role and bool(one.deputy_of_id) == bool(other.deputy_of_id)
 
 
 def seat_at(id: UUID | None, moment: datetime) -> UUID | None:
@@ -84,7 +91,7 @@ def next_term(seat: BodySeat) -> BodySeat | None:
 def require_one_successor(seat: BodySeat, person: Person, term: Term) -> None:
     """Refuse to hand a seat on for days on which it is somebody else's already."""
     other = successor_of(seat)
-    if other and other.role is seat.role and other.person_id != person.id and term.meets(other):
+    if other and is_alike(other, seat) and other.person_id != person.id and term.meets(other):
         raise Mistake("email", Sentence(GOES_TO_ANOTHER, {"name": other.person.name}))
 
 
@@ -106,7 +113,7 @@ def likely_predecessors(seat: BodySeat) -> Sequence[BodySeat]:
 def ask_who_follows(seat: BodySeat) -> None:
     """Put the seats before one back on the desk when its holder drops out."""
     for earlier in predecessors(seat):
-        if earlier.reason == HANDED_ON:
+        if earlier.reason == HANDED_ON and successor_of(earlier) in {None, seat}:
             earlier.reason = ""
         elif earlier.reason == LEFT:
             earlier.awaits_successor = True

@@ -66,6 +66,9 @@ def write_to_people(meeting: BodyMeeting, news: str, *, now: datetime) -> None:
         people = queries.people_expected(meeting, now=now)
         if news == "called":
             call(meeting, people, now=now)
+        elif news == "cancelled":  # also to whoever is between two terms
+            everybody = dict.fromkeys((*people, *called_people(meeting)))
+            mail.queue(*writer(meeting, news, now=now)(list(everybody)))
         else:
             mail.queue(*writer(meeting, news, now=now)(people))
 
@@ -96,6 +99,12 @@ def called_ids(meeting: BodyMeeting) -> set[UUID]:
     """Return the ids of the people who were called to a meeting."""
     calls = select(Reminder.subject_id).where(Reminder.rule == call_rule(meeting))
     return set(db.session.scalars(calls))
+
+
+def called_people(meeting: BodyMeeting) -> Sequence[Person]:
+    """Return who was called to a meeting, and is written to."""
+    people = select(Person).where(Person.id.in_(called_ids(meeting)), *is_notified())
+    return db.session.scalars(people.order_by(Person.id)).all()
 
 
 def call(meeting: BodyMeeting, people: Iterable[Person], *, now: datetime) -> None:
@@ -147,10 +156,9 @@ def release_outgoing(meeting: BodyMeeting, expected: Iterable[Person], *, now: d
     """Tell who was called or `expected` that a meeting has moved beyond the end of their term."""
     if of_members(meeting):  # its people come without a seat, too
         return
-    called = called_ids(meeting) | {person.id for person in expected}
-    seated = set(queries.people_to_call(meeting, now=now))
-    outgoing = seated.difference(queries.people_expected(meeting, now=now))
-    if people := [person for person in outgoing if person.id in called]:
+    called = dict.fromkeys((*expected, *called_people(meeting)))
+    seated = set(db.session.scalars(queries.select_seated(meeting)))
+    if people := [person for person in called if person.id not in seated]:
         forget_calls(meeting, people)
         mail.queue(*mails.outgoing_letters(meeting, people, now=now))
 

@@ -288,3 +288,61 @@ def test_ending_a_deputys_seat_leaves_one_that_they_take_over(browser, session, 
     browser.fill("governance.hand_on_seat", {"email": dag.person.email}, id=eva.id)
     browser.send("governance.end_seat", id=dag.id)
     assert principals(session, dag, 20) == [per]
+
+
+def appoint_from_day_11(browser, seat, **answers):
+    term = {"email": seat.person.email, "starts_on": day(11), "ends_on": day(370)}
+    browser.fill("governance.appoint", term | answers, slug="lab")
+
+
+def test_a_deputy_who_is_to_be_a_member_stays_that_when_their_seat_ends(browser, session, give):
+    deputy = give("Dag", deputy_of_id=str(give("Liv").id))
+    appoint_from_day_11(browser, deputy)
+    browser.send("governance.end_seat", id=deputy.id)
+    assert principals(session, deputy, 20) == [None]
+
+
+def test_the_seat_of_a_deputy_who_is_to_be_a_member_is_handed_on(browser, session, make, give):
+    member, bo = give("Liv"), make.Person(name="Bo")
+    deputy = give("Dag", deputy_of_id=str(member.id), ends_on=day(10))
+    appoint_from_day_11(browser, deputy)
+    browser.fill("governance.hand_on_seat", {"email": bo.email}, id=deputy.id)
+    assert [seat.deputy_of for seat in seats(session, person_id=bo.id)] == [member]
+
+
+@pytest.mark.parametrize("becomes_chair", [True, False])
+def test_the_seat_of_the_next_chair_goes_to_one_person(browser, session, make, give, becomes_chair):
+    member = give("Liv", ends_on=day(10))
+    appoint_from_day_11(browser, member, role="chair")
+    chair = seats(session)[-1]
+    browser.fill("governance.hand_on_seat", {"email": make.Person(name="Bo").email}, id=member.id)
+    if not becomes_chair:
+        browser.send("governance.end_seat", id=chair.id)
+    another = {"email": make.Person().email}
+    page = browser.fill("governance.hand_on_seat", another, id=member.id, expect=422)
+    assert "goes on to a term of Bo already" in page.text
+
+
+def test_a_deputy_does_not_begin_before_their_member(browser, make, give):
+    member = give("Liv", starts_on=day(11))
+    answers = {"email": make.Person().email, "deputy_of_id": str(member.id)}
+    page = browser.fill("governance.appoint", answers, slug="lab", expect=422)
+    assert "The seat of Liv begins on" in page.select_one("#starts_on-error").text
+    browser.fill("governance.appoint", answers | {"starts_on": day(11)}, slug="lab")
+
+
+@pytest.mark.parametrize("deed", ["cancel_meeting", "edit_meeting"])
+def test_between_two_terms_one_hears_that_a_meeting_is_off_or_falls_between_them(
+    browser, session, make, at, staff, group, give, deed
+):
+    member = give("Liv", ends_on=day(10))
+    browser.fill("governance.hand_on_seat", {"starts_on": day(30)}, id=member.id)
+    meeting = make.BodyMeeting(body=group, state="planned", called_at=None, starts_at=days(40))
+    make.AgendaItem(meeting=meeting)
+    browser.fill("governance.call_meeting", id=meeting.id)
+    answers = {"reason": "No room.", "starts_at": f"{day(25)}T10:00"}
+    at(days(12))
+    browser.sign_in(staff)
+    browser.fill(f"governance.{deed}", answers, id=meeting.id)
+    hers = select(OutgoingMail).filter_by(recipient=member.person.email)
+    assert sum("METHOD:CANCEL" in (each.calendar or "") for each in session.scalars(hers)) == 1
