@@ -3,8 +3,8 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import InitiativePerson, OutgoingMail
-from tests.feature.initiatives.request_steps import NOW, answer, ask, only
+from portal.models import HelpRequest, InitiativePerson, OutgoingMail
+from tests.feature.initiatives.request_steps import NOW, WISH, answer, ask, only
 from tests.support.browser import filled_in
 
 pytestmark = pytest.mark.usefixtures("that_day")
@@ -40,6 +40,15 @@ def test_who_asked_hears_that_a_colleague_withdrew(browser, make, session, membe
     browser.sign_in(make.colleague(member[0], "administrator"), now=NOW)
     browser.press("initiatives.help_request", "Withdraw the request", id=agreed.id)
     assert "has withdrawn the request" in last_letter(session, agreed.asked_by)
+
+
+def test_who_withdrew_by_mistake_asks_for_the_same_again_at_once(
+    browser, make, session, member, item
+):
+    ask(browser, make, member, item)
+    browser.press("initiatives.help_request", "Withdraw the request", id=only(session).id)
+    browser.fill("initiatives.ask", WISH, id=item.id)
+    assert sorted(session.scalars(select(HelpRequest.state))) == ["asked", "withdrawn"]
 
 
 def test_a_lead_corrects_their_own_title_without_a_letter(browser, session, expert):

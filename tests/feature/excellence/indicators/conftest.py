@@ -17,15 +17,25 @@ def that_day(at):
 
 
 @pytest.fixture
-def read(app, session):
+def reading(app, session):
+    """Work out a value as it is now, with all that stands behind it."""
+
+    def work_out(key):
+        session.commit()
+        with app.app_context(), transaction(writing=False):
+            return indicators.CALCULATIONS[key].work_out(indicators.as_of(now=clock.now()))
+
+    return work_out
+
+
+@pytest.fixture
+def read(reading):
     """Work out a value as it is now: in whole units, and the names in one of its lists."""
 
     def work_out(key, which="counted"):
-        session.commit()
-        with app.app_context(), transaction(writing=False):
-            reading = indicators.CALCULATIONS[key].work_out(indicators.as_of(now=clock.now()))
-        names = [getattr(row.name, "en", row.name) or row.about for row in getattr(reading, which)]
-        return reading.value if reading.value is None else reading.value / 100, names
+        found = reading(key)
+        names = [getattr(row.name, "en", row.name) or row.about for row in getattr(found, which)]
+        return found.value if found.value is None else found.value / 100, names
 
     return work_out
 

@@ -4,7 +4,7 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from portal.models import HelpState, SessionState
+from portal.models import Audience, HelpState, SessionState
 from tests.feature.excellence.indicators.conftest import NOW
 
 pytestmark = pytest.mark.both_databases
@@ -88,3 +88,24 @@ def test_of_a_cancelled_cohort_only_sessions_count_that_somebody_came_to(make, r
     make.CohortSession(cohort=cohort, starts_at=NOW - timedelta(days=5))
     make.Attendance(session_id=held.id, participation=make.Participation(cohort=cohort), came=True)
     assert read("activities")[0] == 1
+
+
+def test_an_hour_with_a_mentor_that_was_not_held_is_no_activity(read, make):
+    make.MentorSession(starts_at=NOW - timedelta(days=3))
+    make.MentorSession(starts_at=NOW - timedelta(days=4), booked=True)
+    assert read("activities")[0] == 0
+
+
+def test_news_for_members_only_is_no_news_on_the_website(read, make):
+    article = make.story(audience=Audience.MEMBERS, published_at=NOW - timedelta(days=1))
+    assert read("months_with_news")[0] == 0
+    article.audience = Audience.PUBLIC
+    assert read("months_with_news")[0] == 1
+
+
+def test_news_in_english_has_to_be_of_the_twelve_months(reading, make):
+    make.story(language="nb", published_at=NOW - timedelta(days=1))
+    article = make.story(language="en", published_at=datetime(2025, 5, 31, 10, tzinfo=UTC))
+    assert "news in English" in reading("months_with_news").lacks
+    article.published_at += timedelta(days=1)
+    assert not reading("months_with_news").lacks

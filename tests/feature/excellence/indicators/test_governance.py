@@ -259,3 +259,38 @@ def test_a_late_last_figure_counts_where_the_action_does_not_go_on(make, read):
     make.Strategy(first_year=2026, resolution__decided_on=date(2025, 12, 1))
     make.StrategyReading(action_id=action.id, value=61_00, read_on=date(2026, 5, 1))
     assert read("targets_met")[0] == 100
+
+
+def test_a_board_in_which_nobody_has_a_vote_decides_nothing(read, make):
+    board = make.Body(name_en="Board", mandate_en="It leads the cluster.")
+    held(make, board, 30)
+    observer = make.BodySeat(body=board, votes=False)
+    assert read("deciding_bodies", "missing") == (0, ["Board"])
+    observer.votes = True
+    assert read("deciding_bodies") == (1, ["Board"])
+
+
+def test_an_assembly_has_voted_only_once_the_result_is_certified(read, make, member):
+    member("Nordlys")
+    assembly = make.Body(kind=BodyKind.ASSEMBLY, name_en="Assembly", mandate_en="It elects.")
+    days = {"opens_at": NOW - timedelta(days=9), "closes_at": NOW - timedelta(days=2)}
+    make.Ballot(body=assembly, state=BallotState.CANCELLED, **days)
+    ballot = make.Ballot(body=assembly, state=BallotState.CLOSED, **days)
+    assert read("deciding_bodies") == (0, [])
+    ballot.state, ballot.certified_at = BallotState.CERTIFIED, NOW
+    assert read("deciding_bodies") == (1, ["Assembly"])
+
+
+def test_a_strategy_is_in_force_to_the_end_of_its_last_year(read, make, at, strategy):
+    make.StrategyAim(strategy=strategy, title_en="Export")
+    at(datetime(strategy.last_year, 12, 31, 10, tzinfo=UTC))
+    assert read("written_strategy") == (1, ["Export"])
+
+
+def test_a_cancelled_meeting_makes_no_members_work_together(read, make, member):
+    fjord, group = member("Fjord"), make.Body(kind=BodyKind.WORKING_GROUP)
+    make.BodySeat(body=group, person=make.colleague(fjord), organisation=fjord)
+    meeting = held(make, group, 30)
+    assert read("members_cooperating") == (100, ["Fjord"])
+    meeting.state = BodyMeetingState.CANCELLED
+    assert read("members_cooperating") == (0, [])

@@ -170,3 +170,18 @@ def test_a_contract_in_a_draft_is_no_proof(make, member, read):
     partner = make.InitiativePartner(initiative=draft, organisation=member("Nordlys"))
     make.InitiativeContract(partner=partner)
     assert read("committed_members") == (0, [])
+
+
+def test_a_contract_is_no_proof_after_its_last_day(make, member, read, at):
+    centre = make.Initiative(state="ended")
+    partner = make.InitiativePartner(initiative=centre, organisation=member("Nordlys"))
+    make.InitiativeContract(partner=partner, starts_on=date(2026, 1, 1), ends_on=TODAY)
+    at(NOW + timedelta(days=1))
+    assert read("committed_members", "missing") == (0, ["Nordlys"])
+
+
+def test_a_member_is_listed_with_the_day_of_the_last_talk(reading, make, member):
+    nordlys = member("Nordlys")
+    for day in (date(2026, 4, 1), date(2025, 9, 1)):
+        make.ContactNote(organisation=nordlys, held_on=day)
+    assert [row.on for row in reading("members_contacted").counted] == [date(2026, 4, 1)]

@@ -37,6 +37,13 @@ def test_the_office_is_as_old_as_its_founding_day_says(read, desk):
     desk.fill("label.team", {"founded_on": "11.05.2027"}, expect=422)
 
 
+def test_the_office_is_a_year_older_on_its_founding_day_and_not_before(read, desk, at):
+    desk.fill("label.team", {"founded_on": "12.05.2023"})
+    assert read("management_years")[0] == 2.91
+    at(NOW + timedelta(days=1))
+    assert read("management_years")[0] == 3
+
+
 def test_posts_count_by_their_share_and_days(read, desk, make, member, session, office):
     for number in range(10):
         member(f"Member {number}")
