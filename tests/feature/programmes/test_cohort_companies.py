@@ -322,3 +322,14 @@ def test_staff_are_told_when_they_take_in_a_company_that_nobody_confirmed(
     browser.fill("programmes.admit", answers, id=cohort.id)
     page = browser.open("GET", browser.response.location)
     assert "Nobody has confirmed this organisation yet." in page.text
+
+
+@pytest.mark.parametrize("side", ["mentor", "company"])
+def test_an_hour_that_one_side_alone_confirmed_is_not_used(browser, make, team, cohort, join, side):
+    mentoring = make.Mentoring(participation=join("Nordlys"), hours=1)
+    make.MentorSession(
+        participation=mentoring.participation, mentor=mentoring.mentor, state=SessionState.HELD,
+        starts_at=days(-2), **{f"{side}_confirmed_at": days(-1)},
+    )  # fmt: skip
+    browser.sign_in(team)
+    assert "0 of 1" in row_of(browser.get("programmes.cohort", id=cohort.id), "Nordlys")

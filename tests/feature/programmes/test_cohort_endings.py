@@ -461,3 +461,14 @@ def test_a_decision_that_was_not_published_goes_with_the_cohort(
     browser.sign_in(team)
     browser.fill("programmes.end_cohort", REASON, id=cohort.id, move="cancel")
     assert (decision.state, application.state) == ("revoked", ApplicationState.UNSUCCESSFUL)
+
+
+def test_who_missed_one_milestone_of_two_is_not_proposed_as_a_graduate(
+    browser, make, team, cohort, active
+):
+    make.Milestone(participation=active, state=MilestoneState.ACHIEVED, assessed_at=days(-1))
+    make.Milestone(participation=active, state=MilestoneState.MISSED)
+    browser.sign_in(team)
+    page = browser.get("programmes.end_cohort", id=cohort.id, move="complete")
+    assert page.select("[type=radio][value=graduates]")
+    assert not page.select("[type=radio][checked]")

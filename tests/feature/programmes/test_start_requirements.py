@@ -2,8 +2,9 @@
 
 import pytest
 
-from portal.models import CohortState, ParticipationState, StartRule
+from portal.models import CohortState, FigureRequestState, ParticipationState, StartRule
 from portal.programmes.queries import cohort_companies
+from tests.factories.base import days
 
 
 @pytest.fixture
@@ -179,3 +180,29 @@ def test_a_tick_outlasts_other_words_but_not_another_rule(
     browser.fill("programmes.edit_start_requirement", change, id=key.id)
     page = browser.get("programmes.participation", id=place.id)
     assert list(lines(page).values()) == [stands, "Waived"]
+
+
+def test_a_tick_counts_for_its_own_company_alone(browser, make, team, cohort, place):
+    key = make.StartRequirement(programme_id=cohort.programme_id)
+    other = make.Participation(cohort=cohort)
+    browser.sign_in(team)
+    browser.fill("programmes.settle_start", {"answer": "done"}, id=other.id, requirement_id=key.id)
+    browser.send("programmes.move_participation", id=place.id, move="begin", expect=409)
+    browser.send("programmes.move_participation", id=other.id, move="begin")
+
+
+def test_a_dropped_milestone_is_no_first_milestone(browser, make, team, cohort, place):
+    make.StartRequirement(programme_id=cohort.programme_id, rule=StartRule.MILESTONE)
+    make.Milestone(participation=place, state="dropped")
+    browser.sign_in(team)
+    assert list(lines(browser.get("programmes.participation", id=place.id)).values()) == ["Missing"]
+
+
+def test_figures_that_staff_asked_back_are_missing_again(browser, make, team, cohort, place):
+    make.StartRequirement(programme_id=cohort.programme_id, rule=StartRule.FIGURES)
+    make.PlannedFigure(programme=cohort.programme, at_start=True)
+    request = make.FigureRequest(participation=place, state="answered", answered_at=days(-1))
+    browser.sign_in(team)
+    assert list(lines(browser.get("programmes.participation", id=place.id)).values()) == ["Done"]
+    request.state, request.question = FigureRequestState.RETURNED, "Is that in thousands?"
+    assert list(lines(browser.get("programmes.participation", id=place.id)).values()) == ["Missing"]

@@ -47,6 +47,11 @@ def test_a_company_is_asked_from_its_first_day_to_five_years_after_its_last():
     assert [time[2].year for time in times[5:]] == [2027, 2028, 2029, 2030, 2031]
 
 
+def test_a_last_day_that_ends_a_quarter_is_asked_about_as_the_end():
+    stay = replace(STAY, ends_on=date(2026, 7, 31))
+    assert [time.moment for time in times_of_stay(stay) if time.as_of == stay.ends_on] == [M.END]
+
+
 def due(today, plan=(YEARLY,), earlier=()):
     due_times = find_due(times_of_stay(STAY), plan, earlier, today=today)
     return due_times and (due_times.moment, due_times.months)

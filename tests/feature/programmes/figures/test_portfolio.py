@@ -317,6 +317,24 @@ def test_a_company_of_the_same_person_is_none_of_the_others(browser, make, tell,
     assert "Half of the others" not in browser.get("programmes.participation", id=place.id).text
 
 
+def test_the_others_are_those_of_the_cohort_whose_answer_for_the_same_time_stands(
+    browser, session, make, tell, cohort, company, founder
+):
+    place = tell("", 2, 5, 7, organisation=company)
+    for number in range(4):
+        tell(f"Other {number}", 1, 1, 10 * number)
+    tell("Another year", 1, 1, None, 40)
+    elsewhere, asked_back = tell("Another cohort", 1, 1, 40), tell("Asked back", 1, 1, 40)
+    elsewhere.cohort = make.Cohort(programme=cohort.programme)
+    of_this_year = select(FigureRequest).filter_by(participation_id=asked_back.id, months=12)
+    request = session.scalars(of_this_year).one()
+    request.state, request.question = S.RETURNED, "So many?"
+    browser.sign_in(founder)
+    assert "Half of the others" not in browser.get("programmes.participation", id=place.id).text
+    request.state = S.ANSWERED
+    assert "between 10 and 30." in browser.get("programmes.participation", id=place.id).text
+
+
 def test_fifty_companies_with_five_years_cost_no_more_than_ten(
     browser, session, tell, later, team, cohort, company, founder
 ):

@@ -6,6 +6,7 @@ import pytest
 
 from portal.models import ApplicationState, FigureMoment, FigureRequestState
 from tests.factories import days
+from tests.feature.programmes.records import mails
 
 
 @pytest.fixture
@@ -49,3 +50,13 @@ def test_an_applicant_who_skipped_a_year_has_one_line(browser, make, cohort, com
         )  # fmt: skip
     browser.sign_in(founder)
     assert browser.get("site.desk").text.count("Tell a few figures") == 1
+
+
+@pytest.mark.parametrize(("moment", "letters"), [(FigureMoment.DURING, 0), (FigureMoment.START, 1)])
+def test_nobody_is_reminded_of_what_a_later_request_replaced(
+    session, skipped, run_jobs, moment, letters
+):
+    skipped.moment, skipped.months = moment, 0 if moment is FigureMoment.START else 3
+    skipped.due_on = date(2026, 7, 3)
+    run_jobs()
+    assert len(mails(session)) == letters

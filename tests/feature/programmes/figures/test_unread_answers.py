@@ -46,3 +46,14 @@ def test_accepting_all_leaves_what_came_meanwhile(browser, cohort, figure_reques
 def test_a_moment_that_no_page_wrote_is_no_error(browser, cohort, team, changed_after, typed):
     changed_after("programmes.cohort_figures", id=cohort.id)
     browser.send("programmes.accept_all_figures", {"shown_at": typed}, id=cohort.id, expect=302)
+
+
+def test_accepting_all_leaves_the_answers_of_other_cohorts(browser, make, team, cohort, place):
+    elsewhere = make.Participation(cohort=make.Cohort(programme=cohort.programme, manager=team))
+    ours, theirs = (
+        make.FigureRequest(participation=each, state="answered", answered_at=FIRST)
+        for each in (place, elsewhere)
+    )
+    browser.sign_in(team)
+    browser.send("programmes.accept_all_figures", id=cohort.id)
+    assert (ours.state, theirs.state) == (FigureRequestState.ACCEPTED, FigureRequestState.ANSWERED)

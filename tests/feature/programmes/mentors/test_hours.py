@@ -418,3 +418,21 @@ def test_only_what_changes_is_called_new(browser, session, booked, ola):
     browser.fill("mentors.move", {"place": "Room 3"}, id=booked.id)
     subjects = session.scalars(select(OutgoingMail.subject))
     assert [subject.partition(":")[0] for subject in subjects] == ["New place"] * 2
+
+
+def test_only_times_of_the_last_two_months_are_written_down(browser, session, mentoring, ola):
+    browser.sign_in(ola)
+    old, recent = (f"{days(ago).astimezone(OSLO):%Y-%m-%d}T12:00" for ago in (-62, -58))
+    page = browser.fill("mentors.plan_session", {"starts_at": old}, id=mentoring.id, expect=422)
+    assert "Only times of the last two months can be added." in page.text
+    browser.fill("mentors.plan_session", {"starts_at": recent}, id=mentoring.id)
+    assert len(sessions(session)) == 1
+
+
+def test_who_parts_from_one_mentor_keeps_the_times_with_another(
+    browser, make, mentoring, booked, place, team
+):
+    other = make.MentorSession(participation=place, state=SessionState.BOOKED, starts_at=days(6))
+    browser.sign_in(team)
+    browser.press("mentors.mentoring", "End", id=mentoring.id)
+    assert (booked.state, other.state) == (SessionState.CANCELLED, SessionState.BOOKED)

@@ -1,0 +1,23 @@
+"""Applicants who were turned down are asked for figures, to compare with those who took part."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import ApplicationState, FigureRequest
+from tests.factories.base import days
+
+
+@pytest.mark.parametrize("got_in", [True, False])
+def test_an_applicant_who_has_taken_part_in_the_programme_since_is_no_comparison(
+    session, make, run_jobs, cohort, company, founder, got_in
+):
+    application = make.Application(
+        call=make.Call(cohort=cohort, closed=True), organisation=company, sent=True,
+        state=ApplicationState.UNSUCCESSFUL, lead_id=founder.id, figures_agreed_at=days(-400),
+        ended_at=days(-370),
+    )  # fmt: skip
+    programme = cohort.programme if got_in else make.Programme()
+    make.Participation(cohort=make.Cohort(programme=programme), organisation=company)
+    run_jobs()
+    asked = session.scalars(select(FigureRequest).filter_by(application_id=application.id)).all()
+    assert len(asked) == (0 if got_in else 1)
