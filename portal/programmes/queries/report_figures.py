@@ -47,7 +47,7 @@ def figures(programme: Programme, period: Period) -> ReportSection:
         number = report_number(figure, counted, companies=len(own), among=requested)
         numbers.append(number)
         rows += [
-            (companies[id].display_name, number.name, (each.before or 0) / 100, each.now / 100)
+            (companies[id].display_name, number.name, start_of(each), each.now / 100)
             for id, each in counted.items()
         ]
         records += [str(companies[id].participation_id) for id in counted]
@@ -57,13 +57,18 @@ def figures(programme: Programme, period: Period) -> ReportSection:
     )
 
 
+def start_of(change: Change) -> float | str:
+    """Return the start of a figure for its list: one that adds up has none."""
+    return "" if change.before is None else change.before / 100
+
+
 def report_number(
     figure: Figure, changes: Mapping[UUID, Change], *, companies: int, among: Sequence[Figure] = ()
 ) -> ReportNumber:
     """Add up the changes that count of so many companies; per cents are averaged."""
     share = len(changes) if figure.unit is FigureUnit.PERCENT and changes else 1
     before = sum(each.before or 0 for each in changes.values()) // share
-    closed = [str(id) for id, each in changes.items() if each.closed]
+    closed = [str(id) for id, each in changes.items() if each.closed and not each.now]
     return ReportNumber(
         key=f"figure.{figure.key}",
         name=asdict(in_both(distinct_name(figure, among))),
@@ -72,7 +77,7 @@ def report_number(
         value=sum(each.now for each in changes.values()) // share,
         who={str(id): [each.before, each.now] for id, each in changes.items()},
         asked=companies,
-        closed=closed if figure.total is FigureTotal.LATEST else (),
+        closed=closed,
         public=False,
         checks_ends=True,
     )
