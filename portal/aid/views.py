@@ -36,7 +36,7 @@ from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence, list_names
 from portal.models import AidEntry, AidNotice, AidScheme, ControlLink, Organisation, Participation
 from portal.platform.cluster import today
-from portal.platform.exchange_rates import KRONER
+from portal.platform.exchange_rates import EURO, KRONER
 from portal.platform.language import translate_sentence
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.exports import download
@@ -157,25 +157,19 @@ def enter(
 ) -> None:
     """Put the answers of a form into the ledger."""
     day: date = form.granted_on.data
+    currency = form.currency.data if form.amount.data else EURO  # nothing needs no rate
     try:
-        value = AidValue.of(form.amount.data, form.currency.data, on=day, typed_rate=form.rate.euro)
+        value = AidValue.of(form.amount.data, currency, on=day, typed_rate=form.rate.euro)
     except Refused:
         raise Mistake("rate", RATE_LACKS) from None
+    words = AidWords(
+        scheme=queries.scheme(form.scheme.data), purpose=form.purpose.data or "",
+        grantor=form.grantor.data or "", key=form.key.data,
+    )  # fmt: skip
     ledger.enter(
-        organisation,
-        value,
-        AidWords(
-            scheme=queries.scheme(form.scheme.data),
-            purpose=form.purpose.data or "",
-            grantor=form.grantor.data or "",
-            key=form.key.data,
-        ),
-        granted_on=day,
-        declared=declared,
-        about=about,
-        actor=current_actor(),
-        now=request_time(),
-    )
+        organisation, value, words, granted_on=day, declared=declared, about=about,
+        actor=current_actor(), now=request_time(),
+    )  # fmt: skip
 
 
 @bp.route("/earlier", methods=["GET", "POST"])

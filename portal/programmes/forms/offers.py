@@ -12,6 +12,7 @@ from portal.platform.auth.who import current_actor
 from portal.platform.language import translate_sentence
 from portal.programmes.queries.offers import next_on_waiting_list
 from portal.programmes.rules import offers as rules
+from portal.programmes.rules.support import support_lines, value_by_scheme
 from portal.programmes.service.support import CHANGED
 from portal.web.forms.fields import MaxLength, Prose, Trimmed
 from portal.web.forms.form import BlankForm, Form, SeenVersion
@@ -43,7 +44,7 @@ class AcceptForm(Form):
         """Begin with the name of whoever is asking; only who gets aid has to tell of other aid."""
         form = cls(data={"name": current_actor().name})
         form.seen_version.current = subject.agreement.number if subject.agreement else None
-        if not (subject.agreement and subject.agreement.support):
+        if not (subject.agreement and value_by_scheme(support_lines(subject.agreement.support))):
             del form.declares
         return form
 

@@ -174,7 +174,7 @@ def select_places_without_history(actor: Actor, *, now: datetime) -> AnySelect |
 
 def lacks_history(place: Participation) -> Sequence[Organisation]:
     """Return whose earlier aid has to be known before the aid that a place brings is granted."""
-    if place.agreement is None or not place.agreement.support:
+    if place.agreement is None or not place_lines(place):
         return []
     return without_history(counted_with(place.organisation_id, on=today(now=clock.now())))
 

@@ -1,0 +1,59 @@
+"""A place for which a company pays what it is worth is no aid, and nobody has to say so."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import AidEntry, CohortState, OfferState, Participation
+from tests.factories.base import days
+
+DESK = {"kind": "desk", "quantity": 6, "worth": 2300_00, "price": 2300_00, "scheme": "small"}
+
+
+@pytest.fixture
+def cohort(make, team):
+    make.AidScheme(key="small")
+    days_of = {"starts_on": days(-5).date(), "ends_on": days(100).date()}
+    return make.Cohort(manager=team, state=CohortState.RUNNING, **days_of)
+
+
+def places_to_value(browser, team):
+    browser.sign_in(team)
+    return browser.get("aid.index").select("[aria-labelledby=worth] li a")
+
+
+@pytest.mark.both_databases
+def test_it_is_signed_without_a_word_of_other_aid(
+    browser, session, make, team, cohort, company, founder
+):
+    agreement = make.Agreement(cohort_id=cohort.id, support=[DESK])
+    place = make.Participation(cohort=cohort, organisation=company, agreement=agreement)
+    browser.sign_in(team)
+    assert "was given before" not in browser.get("programmes.participation", id=place.id).text
+    browser.sign_in(founder)
+    browser.fill("programmes.sign_agreement", {"agrees": "y"}, id=place.id)
+    assert session.scalar(select(Participation.signed_at))
+    assert not places_to_value(browser, team)
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(("support", "asked"), [([DESK], False), ([], True)])
+def test_the_worth_of_an_accepted_offer_is_asked_for_only_if_it_listed_nothing(
+    browser, make, team, cohort, support, asked
+):
+    offer = make.Offer(
+        agreement=make.Agreement(cohort_id=cohort.id, support=support), state=OfferState.ACCEPTED,
+        answered_at=days(-1), accepted_name="Kari Nes",
+    )  # fmt: skip
+    make.Agreement(support=[DESK])
+    make.Participation(cohort=cohort, application=offer.application)
+    assert bool(places_to_value(browser, team)) is asked
+
+
+def test_a_worth_of_no_kroner_needs_no_rate(browser, session, make, team, cohort, company):
+    signed = {"agreement": make.Agreement(), "signed_at": days(-200)}
+    place = make.Participation(organisation=company, joined_on=days(-200).date(), **signed)
+    browser.sign_in(team)
+    answers = {"purpose": "No aid", "currency": "NOK", "amount": "0"}
+    browser.fill("aid.enter_earlier", answers, slug=company.slug, place=place.id)
+    assert session.scalars(select(AidEntry.cents)).all() == [0]
+    assert not places_to_value(browser, team)
