@@ -15,6 +15,7 @@ from portal.models import (
     Figure,
     FigureMoment,
     FigureRequest,
+    FigureRequestState,
     FigureTotal,
     FigureValue,
     Participation,
@@ -144,6 +145,7 @@ def find_elsewhere(
         for row in history
         if row.figure_id == figure.id
         and row.participation_id not in {None, request.participation_id}
+        and row.state is not FigureRequestState.RETURNED
         and is_same_time(row.as_of, request.as_of)
         and is_same_time(find_since(row, figure, last_before(row, figure, history)), since)
     ]
@@ -170,7 +172,8 @@ def reported_values(request: FigureRequest) -> Sequence[ReportedValue]:
         select(
             FigureValue.figure_id, FigureValue.hundredths, FigureRequest.id, FigureRequest.as_of,
             FigureRequest.moment, FigureRequest.participation_id, FigureRequest.application_id,
-            Cohort.name_en, Cohort.name_nb, first_day_in_cohort().label("first_on"),
+            FigureRequest.state, Cohort.name_en, Cohort.name_nb,
+            first_day_in_cohort().label("first_on"),
         )
         .join(FigureValue.request)
         .outerjoin(FigureRequest.participation)

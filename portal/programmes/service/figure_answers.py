@@ -28,7 +28,13 @@ from portal.platform.versions import require_version
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.mails import figures as letters
 from portal.programmes.queries import figure_requests as queries
-from portal.programmes.rules.figure_times import OVER, SILENT_AFTER, STILL_ASKED, without_consent
+from portal.programmes.rules.figure_times import (
+    ANSWER_WITHIN,
+    OVER,
+    SILENT_AFTER,
+    STILL_ASKED,
+    without_consent,
+)
 from portal.programmes.service.figure_requests import (
     ask_again,
     extend_deadline,
@@ -210,16 +216,22 @@ def ask_elsewhere(request: FigureRequest, *, now: datetime) -> None:
 
 
 def waive_elsewhere(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
-    """Take that a company closed or was sold as its answer to what other programmes ask, too."""
+    """Take that a company closed or was sold as its answer to what other programmes ask, too.
+
+    It says nothing of a day long before. A correction goes where the first answer went.
+    """
+    is_copy = (FigureRequest.state == FigureRequestState.WAIVED) & FigureRequest.fate.in_(OVER)
     others = select(FigureRequest).where(
         FigureRequest.organisation_id == request.organisation_id,
         FigureRequest.id != request.id,
         FigureRequest.moment != FigureMoment.START,
-        FigureRequest.state.in_(queries.UNANSWERED),
+        FigureRequest.state.in_(queries.UNANSWERED) | is_copy,
     )
     for each in db.session.scalars(others.with_for_update()):
-        waive(each, actor=actor, now=now)
-        each.fate = request.fate
+        if each.state in queries.UNANSWERED:
+            waive(each, actor=actor, now=now)
+        if each.as_of >= request.as_of - ANSWER_WITHIN:
+            each.fate = request.fate
 
 
 def save_values(

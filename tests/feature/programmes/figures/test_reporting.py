@@ -462,7 +462,7 @@ def test_who_closed_by_mistake_is_asked_by_another_programme_again(
     new = make.FigureRequest(as_of=date(2026, 3, 1), **given)
     old = make.FigureRequest(as_of=date(2025, 3, 1), **given)
     browser.fill("figures.answer", {"fate": "closed"}, token=link)
-    assert {new.fate, old.fate} == {CompanyFate.CLOSED}
+    assert (new.fate, old.fate) == (CompanyFate.CLOSED, None)
     letters = len(mails(session))
     answers = {"fate": "trading", "figure_employees": "3"}
     browser.fill("figures.answer", answers, token=link, correct=1)

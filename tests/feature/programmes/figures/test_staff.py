@@ -278,8 +278,9 @@ def test_nobody_accepts_the_figures_of_their_own_company(
     make.Affiliation(person=team, organisation=company)
     browser.sign_in(team)
     browser.get("programmes.figure_request", id=figure_request.id, expect=403)
+    figure_request.state, figure_request.answered_at = STATES.ANSWERED, figure_request.created_at
     browser.send("programmes.accept_all_figures", id=figure_request.participation.cohort_id)
-    assert figure_request.state is STATES.OPEN
+    assert figure_request.state is STATES.ANSWERED
 
 
 def test_all_that_was_answered_in_a_cohort_is_accepted_at_once(
