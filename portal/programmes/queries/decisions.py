@@ -21,9 +21,11 @@ from portal.models import (
     EligibilityCheck,
     Organisation,
     Outcome,
+    Participation,
     Person,
 )
 from portal.platform.versions import short_hash
+from portal.programmes.queries.offers import select_offered_companies
 
 
 @dataclass(frozen=True)
@@ -113,20 +115,25 @@ def lock_drafted_decision(application_id: UUID) -> ApplicationDecision | None:
 
 @dataclass(frozen=True)
 class ApprovedDecisions:
-    """A call with the decisions that are approved and wait to be published together."""
+    """A call with the decisions that are approved and wait to be published together.
+
+    `placed` are those whose company is in the cohort already or was, `offered` those whose company
+    has an offer for it by another call.
+    """
 
     call: Call
     decisions: Sequence[ApplicationDecision]
-
-    @property
-    def offered_for(self) -> Sequence[Application]:
-        """The applications that are answered with an offer."""
-        return [each.application for each in self.decisions if each.outcome is Outcome.OFFER]
+    placed: Sequence[ApplicationDecision] = ()
+    offered: Sequence[ApplicationDecision] = ()
 
     @property
     def offered_to(self) -> Sequence[Organisation]:
         """The organisations that are offered a place."""
-        return [each.organisation for each in self.offered_for]
+        return [
+            each.application.organisation
+            for each in self.decisions
+            if each.outcome is Outcome.OFFER
+        ]
 
     @property
     def offers(self) -> int:
@@ -146,7 +153,18 @@ def approved_decisions(id: UUID, *, actor: Actor) -> ApprovedDecisions:
     statement = Call.visible_to(actor).where(Call.id == id)
     call = present(db.session.scalar(statement.options(*whole)))
     decisions = decisions_about(call, DecisionState.APPROVED, actor=actor).limit(500)
-    return ApprovedDecisions(call, db.session.scalars(decisions).all())
+    in_cohort = select(Participation.organisation_id).filter_by(cohort_id=call.cohort_id)
+    is_placed, is_offered = (
+        ApplicationDecision.application.has(Application.organisation_id.in_(companies))
+        for companies in (in_cohort, select_offered_companies(call.cohort_id))
+    )
+    rows = db.session.execute(decisions.add_columns(is_placed, is_offered)).all()
+    return ApprovedDecisions(
+        call,
+        [decision for decision, _placed, _offered in rows],
+        placed=[decision for decision, placed, _offered in rows if placed],
+        offered=[decision for decision, _placed, offered in rows if offered],
+    )
 
 
 def decisions_about(

@@ -16,6 +16,7 @@ from portal.models import (
     Call,
     Offer,
     OfferState,
+    Outcome,
     Participation,
     Reminder,
 )
@@ -30,6 +31,7 @@ from portal.programmes.mails import decisions as letters
 from portal.programmes.queries import cohorts as cohort_queries
 from portal.programmes.queries import offers as queries
 from portal.programmes.queries.applications import applicants_to_notify
+from portal.programmes.queries.decisions import ApprovedDecisions
 from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.rules import offers as rules
 from portal.programmes.service import support
@@ -43,6 +45,10 @@ NO_AGREEMENT = Sentence(
 NO_SECOND_PLACE = N_(
     "%(applicant)s takes part in this cohort already, or did, and can be offered no second place."
     " Nothing was done."
+)
+HAS_A_PLACE = N_(
+    "%(applicant)s takes part in this cohort already, or did. Take back the decision on it to"
+    " publish the others."
 )
 NO_SECOND_OFFER = N_("%(applicant)s has an offer for this cohort already, by another call.")
 NO_SECOND_OFFER_MADE = N_("%(applicant)s has an offer for this cohort already. Nothing was done.")
@@ -73,14 +79,21 @@ def make_offer(
     return offer
 
 
-def why_no_second_offer(*applications: Application) -> Sentence | None:
-    """Say for which of a call's applicants a place in the cohort is held already, if for any."""
-    if not applications:
-        return None
-    offered = queries.select_offered_companies(applications[0].call.cohort_id)
-    have_one = set(db.session.scalars(offered))
-    name = next((a.applicant_name for a in applications if a.organisation_id in have_one), None)
-    return None if name is None else Sentence(NO_SECOND_OFFER, {"applicant": name})
+def why_no_second_offer(application: Application) -> Sentence | None:
+    """Say that a place in the cohort is held for the company already, if so."""
+    if cohort_queries.has_open_offer(application.call.cohort_id, application.organisation_id):
+        return Sentence(NO_SECOND_OFFER, {"applicant": application.applicant_name})
+    return None
+
+
+def why_twice(approved: ApprovedDecisions) -> Sentence | None:
+    """Name a company to which approved decisions would give a second offer or place, if any."""
+    for each in approved.decisions:
+        if each in approved.placed and each.outcome in {Outcome.OFFER, Outcome.WAITLIST}:
+            return Sentence(HAS_A_PLACE, {"applicant": each.application.applicant_name})
+        if each in approved.offered and each.outcome is Outcome.OFFER:
+            return Sentence(NO_SECOND_OFFER, {"applicant": each.application.applicant_name})
+    return None
 
 
 def require_no_place(application: Application) -> None:

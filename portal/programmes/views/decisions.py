@@ -30,7 +30,7 @@ from portal.programmes.rules import decisions as rules
 from portal.programmes.rules.answers import not_answerable
 from portal.programmes.service import decisions as service
 from portal.programmes.service.many_decisions import fill_for
-from portal.programmes.service.offers import why_no_second_offer
+from portal.programmes.service.offers import why_twice
 from portal.programmes.service.support import unfit_offers, why_not_today
 from portal.programmes.views.applications import answers_context
 from portal.programmes.views.blueprint import bp
@@ -208,8 +208,8 @@ def publish_decisions(approved: ApprovedDecisions, form: PublishAllForm) -> Resp
         return redirect(url_for(".call_applications", id=approved.call.id))
     form.seen.data = approved.fingerprint
     cohort, now = approved.call.cohort, request_time()
-    closed = rules.too_few_places(approved.offers, cohort.capacity - cohort.held)
-    closed = closed or why_no_second_offer(*approved.offered_for)
+    free = cohort.capacity - cohort.held
+    closed = rules.too_few_places(approved.offers, free) or why_twice(approved)
     unfit = unfit_offers(cohort, approved.offered_to, now=now)
     ready = len(approved.decisions) - sum(each.id in unfit.waiting for each in approved.offered_to)
     return form.page(

@@ -244,3 +244,16 @@ def test_a_second_offer_is_named_before_decisions_are_published(
     assert "has an offer for this cohort already" in page.text
     page = browser.fill("programmes.publish_decisions", id=call.id, expect=409)
     assert "Nothing was done." in page.text
+
+
+@pytest.mark.parametrize("outcome", ["offer", "waitlist"])
+def test_a_second_place_is_named_before_decisions_are_published(browser, make, team, outcome):
+    application = make.Application(call=make.Call(closed=True), reviewed=True)
+    make.Participation(cohort=application.call.cohort, organisation=application.organisation)
+    make.ApplicationDecision(
+        application=application, outcome=outcome, state="approved", approved_by_id=team.id,
+        approved_at=days(0),
+    )  # fmt: skip
+    browser.sign_in(team)
+    page = browser.get("programmes.publish_decisions", id=application.call_id)
+    assert "Take back the decision on it" in page.text
