@@ -10,7 +10,12 @@ from sqlalchemy.orm import joinedload
 from portal.extensions import db
 from portal.governance.bodies import mails
 from portal.governance.bodies.queries import seats as queries
-from portal.governance.bodies.service.successions import LEFT, ask_who_follows, successor_of
+from portal.governance.bodies.service.successions import (
+    LEFT,
+    ask_who_follows,
+    predecessors,
+    successor_of,
+)
 from portal.governance.bodies.workflow import SEAT_REQUEST
 from portal.models import (
     PORTAL,
@@ -57,7 +62,7 @@ def end_seats(*which: ColumnElement[bool], now: datetime) -> Sequence[BodySeat]:
     seats = db.session.scalars(rows.options(*whole)).all()
     followed = [seat for seat in seats if successor_of(seat) not in (None, *seats)]
     for seat in seats:
-        if seat.starts_at > now:
+        if seat.starts_at > now and not any(each in followed for each in predecessors(seat)):
             ask_who_follows(seat)
         is_held = seat.starts_at <= now and seat.body.dissolved_on is None
         seat.awaits_successor = is_held and seat not in followed

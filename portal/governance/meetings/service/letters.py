@@ -152,15 +152,18 @@ def release_deputies(meeting: BodyMeeting, invitees: Iterable[Person], *, now: d
         mail.queue_to_notified(*mails.release_letters(meeting, spared, now=now))
 
 
-def release_outgoing(meeting: BodyMeeting, expected: Iterable[Person], *, now: datetime) -> None:
-    """Tell who was called or `expected` that a meeting has moved beyond the end of their term."""
+def release_outgoing(
+    meeting: BodyMeeting, expected: Iterable[Person], *, now: datetime
+) -> Sequence[Person]:
+    """Tell who was called or `expected` that a meeting has moved out of their term; return them."""
     if of_members(meeting):  # its people come without a seat, too
-        return
+        return []
     called = dict.fromkeys((*expected, *called_people(meeting)))
     seated = set(db.session.scalars(queries.select_seated(meeting)))
     if people := [person for person in called if person.id not in seated]:
         forget_calls(meeting, people)
         mail.queue(*mails.outgoing_letters(meeting, people, now=now))
+    return people
 
 
 def release_former_holders(meeting: BodyMeeting, *, now: datetime) -> None:

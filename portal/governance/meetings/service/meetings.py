@@ -151,7 +151,8 @@ def edit(
         return
     if moved:
         forget_answers(meeting)
-        release_outgoing(meeting, invitees, now=now)
+        outgoing = release_outgoing(meeting, invitees, now=now)
+        invitees = [each for each in invitees if each not in outgoing]
     forget_former_holders(meeting, now=now)
     announce_change(meeting, invitees, now=now)
     release_deputies(meeting, invitees, now=now)

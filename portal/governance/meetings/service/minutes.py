@@ -38,8 +38,8 @@ from portal.models import (
     Organisation,
     Person,
     Resolution,
-    seat_counts,
 )
+from portal.models.governance.bodies import seat_is_held
 from portal.models.members.people import is_notified
 from portal.platform import audit, mail
 from portal.platform.database import allow_seconds
@@ -222,7 +222,7 @@ def pending_approvers(
     term or role has not left.
     """
     sit = select(BodySeat.person_id).where(
-        BodySeat.body_id == meeting.body_id, *seat_counts(now=now)
+        BodySeat.body_id == meeting.body_id, *seat_is_held(now=now)
     )
     people = set(db.session.scalars(sit))
     came = [row for row in there if row.was_there and row.seat.votes]

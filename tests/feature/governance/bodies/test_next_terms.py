@@ -346,3 +346,18 @@ def test_between_two_terms_one_hears_that_a_meeting_is_off_or_falls_between_them
     browser.fill(f"governance.{deed}", answers, id=meeting.id)
     hers = select(OutgoingMail).filter_by(recipient=member.person.email)
     assert sum("METHOD:CANCEL" in (each.calendar or "") for each in session.scalars(hers)) == 1
+
+
+def test_a_seat_that_is_handed_on_waits_for_nobody_when_the_next_chair_leaves(
+    app, browser, session, make, give
+):
+    member = give("Liv", ends_on=day(10))
+    appoint_from_day_11(browser, member, role="chair")
+    browser.fill("governance.hand_on_seat", {"email": make.Person().email}, id=member.id)
+    liv = member.person
+    session.refresh(liv)
+    session.expunge(liv)
+    session.commit()
+    with app.app_context(), transaction():
+        departures.end_with_account(liv, now=clock.now())
+    assert (member.reason, member.awaits_successor) == ("left", False)

@@ -60,3 +60,4 @@ def test_minutes_of_a_meeting_before_the_rules_on_competition_count_all_who_came
     browser.press("governance.meeting", "Send the minutes", id=past_meeting.id)
     assert past_meeting.state is BodyMeetingState.MINUTED
     assert (past_meeting.approved_votes_there, past_meeting.approved_votes_in_all) == (3, 3)
+    assert "sits here any more" not in browser.get("governance.minutes", id=past_meeting.id).text

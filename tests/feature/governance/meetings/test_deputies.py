@@ -163,3 +163,15 @@ def test_of_two_deputies_of_a_member_only_one_votes(
     assert "Liv Aas has voted for the same member." in page.text
     browser.fill("governance.resolve", one, id=past_meeting.items[0].id)
     assert [vote.seat for vote in session.scalars(select(Resolution)).one().named_votes] == [second]
+
+
+def test_a_deputy_gets_one_letter_when_the_meeting_moves_beyond_their_term(
+    browser, session, meeting, kari, per, deputy, mails
+):
+    session.scalars(select(BodySeat).filter_by(person=deputy)).one().ends_at = days(25)
+    browser.sign_in(per)
+    browser.press("governance.meeting", "cannot come", id=meeting.id)
+    assert deputy.email in [letter.recipient for letter in mails()]
+    browser.sign_in(kari)
+    browser.fill("governance.edit_meeting", {"starts_at": f"{days(40):%F}T10:00"}, id=meeting.id)
+    assert [letter.recipient for letter in mails()].count(deputy.email) == 1
