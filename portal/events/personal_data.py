@@ -7,6 +7,7 @@ from portal.events.queries.delegates import PASSED_ON
 from portal.models import (
     CalendarFeed,
     Delegate,
+    DelegateHistory,
     Event,
     FormerDelegate,
     Organisation,
@@ -45,8 +46,13 @@ def theirs(whose: DataSubject) -> ColumnElement[bool]:
 
 def names_as_replaced(whose: DataSubject) -> ColumnElement[bool]:
     """Return the condition for places that name somebody as their last holder, by any name."""
+    holders_since = select(func.count()).where(
+        DelegateHistory.delegate_id == FormerDelegate.delegate_id,
+        DelegateHistory.move == "substitute",
+        DelegateHistory.at >= FormerDelegate.left_at,
+    )
     passed_on = select(FormerDelegate.delegate_id).where(
-        FormerDelegate.person_id == whose.id, PASSED_ON
+        FormerDelegate.person_id == whose.id, holders_since.scalar_subquery() == 1
     )
     by_name = Delegate.replaced_name.in_([whose.name] if whose.name else [])
     return by_name | (Delegate.id.in_(passed_on) & (Delegate.replaced_name != ""))

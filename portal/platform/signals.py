@@ -103,7 +103,7 @@ AFFILIATION_ENDED: list[AffiliationReceiver] = []
 ACCOUNT_ENDED: list[PersonReceiver] = []
 #: An organisation became a part of another, and all that moves there has moved.
 ORGANISATION_MERGED: list[OrganisationReceiver] = []
-#: An organisation has another name.
+#: An organisation has another name, or took over what was named after another.
 ORGANISATION_RENAMED: list[OrganisationReceiver] = []
 #: Reports to funders are about to lose their lists, and what each company brought to a total.
 REPORT_LISTS_EXPIRED: list[ClearingReceiver] = []

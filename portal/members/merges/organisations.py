@@ -150,6 +150,7 @@ def merge(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now:
         move_number(survivor, duplicate)
     db.session.flush()
     signals.send(signals.ORGANISATION_MERGED, duplicate.id, now=now)
+    signals.send(signals.ORGANISATION_RENAMED, survivor.id, now=now)  # for what moved to it
 
 
 def revoke_invitations(duplicate: Organisation, *, actor: Actor, now: datetime) -> None:

@@ -251,11 +251,11 @@ def hours(programme: Programme, period: Period) -> ReportSection:
 
 
 def is_planned_anew() -> ColumnElement[bool]:
-    """Return what is true of a dropped milestone that its company has again under its title."""
+    """Return what is true of a dropped milestone that its company has been given again."""
     other = aliased(Milestone)
     again = exists().where(
         other.participation_id == Milestone.participation_id,
-        other.title == Milestone.title,
+        or_(other.title == Milestone.title, other.template_id == Milestone.template_id),
         other.created_at > Milestone.created_at,
     )
     return and_(Milestone.state == MilestoneState.DROPPED, again)

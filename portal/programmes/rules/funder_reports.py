@@ -253,10 +253,11 @@ def changed_lists(
 
 def with_present_names(was: ReportSection, today: ReportSection) -> ReportSection:
     """Return an earlier section with the names of today: a line that was renamed is the same."""
+    names = {"company", "cohort", "mentor", "milestone", "budget_line"}
     latest = dict(zip(today.records, today.rows, strict=False))
     rows = [
         [
-            latest.get(record, row)[place] if column in {"company", "cohort", "mentor"} else value
+            latest.get(record, row)[place] if column in names else value
             for place, (column, value) in enumerate(zip(was.columns, row, strict=True))
         ]
         for record, row in zip_longest(was.records, was.rows, fillvalue="")

@@ -64,13 +64,15 @@ def test_who_puts_their_other_address_on_a_place_replaces_nobody(
     assert not session.scalars(select(OutgoingMail)).all()
 
 
-def test_an_erasure_takes_a_former_name_from_a_place_that_was_passed_on(
-    app, browser, make, session, place
+@pytest.mark.parametrize("holders", [["Liv Dal"], ["Liv Dal", "Per Ås"]])
+def test_an_erasure_takes_a_former_name_from_a_place_and_nobody_elses(
+    app, browser, make, session, place, holders
 ):
     place.person = kari = make.Person(name="Kari Nes")
     browser.sign_in(make.staff("events"))
-    browser.fill("events.substitute", {"name": "Liv Dal", "email": "liv@example.org"}, id=place.id)
-    assert place.replaced_name == "Kari Nes"
+    for name in holders:
+        answers = {"name": name, "email": f"{name[:3]}@example.org"}
+        browser.fill("events.substitute", answers, id=place.id)
     kari.name = "Kari Berg"
     erase(app, session, kari)
-    assert (place.name, place.replaced_name) == ("Liv Dal", "")
+    assert place.replaced_name == "".join(holders[:-1])

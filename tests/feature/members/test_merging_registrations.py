@@ -156,3 +156,11 @@ def test_the_registration_goes_on_whose_coordinator_is_still_written_to(
         row.created_at = days(-5 if row.organisation is lost else -3)
     merged(kept, lost)
     assert session.scalars(select(Registration)).one().coordinates_still
+
+
+def test_places_that_move_are_found_by_the_name_that_is_kept(browser, make, merged):
+    kept, gone = make.Organisation(display_name="Zenit"), make.Organisation()
+    make.delegate(make.ticket(make.Event(slug="fair"), 9), organisation=gone, name="Kari Nes")
+    merged(kept, gone)
+    browser.sign_in(make.staff("events"))
+    assert "Kari Nes" in browser.get("events.delegates", slug="fair", q="Zenit").main.text

@@ -3,7 +3,9 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import CohortState, Milestone, ParticipationState
+from portal.extensions import db
+from portal.models import CohortState, Milestone, ParticipationState, Programme
+from portal.programmes.queries.report_sections import Period, milestones
 from tests.factories.base import days
 
 
@@ -42,3 +44,18 @@ def test_a_milestone_outlives_its_template(browser, template, given):
     assert given.template_id == template.id
     browser.send("programmes.remove_milestone_template", id=template.id)
     assert (given.title, given.template_id) == ("Ten", None)
+
+
+def test_the_funder_reads_once_of_one_that_was_dropped_reworded_and_given_again(
+    app, browser, session, cohort, template, given
+):
+    browser.fill("programmes.drop_milestone", {"reason": "Wrong title."}, id=given.id)
+    browser.fill("programmes.edit_milestone_template", {"title": "Ten customers"}, id=template.id)
+    given.created_at = days(-1)
+    browser.fill("programmes.give_milestone", id=cohort.id)
+    period = Period(from_on=days(-20).date(), to_on=days(80).date(), today=days(90).date())
+    programme_id = cohort.programme_id
+    session.commit()
+    with app.app_context():
+        section = milestones(db.session.get_one(Programme, programme_id), period)
+    assert [row[1] for row in section.rows] == ["Ten customers"]
