@@ -8,6 +8,7 @@ from portal.extensions import db
 from portal.governance.strategy.service.responses import recipients_of
 from portal.models import ConsultationResponse, OutgoingMail
 from tests.factories.base import days
+from tests.factories.members import today
 from tests.feature.governance.test_consultations import work
 
 PAGE = "governance.consultation_response"
@@ -84,3 +85,23 @@ def test_a_strategy_says_that_its_resolution_was_replaced(browser, make):
     later = make.Resolution(body=adopted.body, supersedes_id=adopted.id)
     browser.sign_in(make.staff("membership"))
     assert f"later replaced by {later.number}." in browser.get("governance.strategy").text
+
+
+def test_an_answer_that_was_taken_back_waits_for_no_outcome_and_gets_no_letter(
+    app, at, browser, session, make, response
+):
+    browser.press(PAGE, "Take the answer back", id=response.id)
+    at(days(60))
+    browser.sign_in(make.staff("membership"))
+    browser.send("governance.publish_consultation_answers", id=response.consultation_id)
+    work(app)
+    session.rollback()
+    assert response.consultation.state == "answered"
+    assert session.scalars(select(OutgoingMail.subject)).all() == []
+
+
+def test_what_became_of_it_is_not_published_on_its_last_day(browser, make):
+    consultation = make.Consultation(closes_on=today())
+    browser.sign_in(make.staff("membership"))
+    page = browser.send("governance.publish_consultation_answers", id=consultation.id, expect=409)
+    assert "It is still open." in page.text

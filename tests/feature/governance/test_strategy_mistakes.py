@@ -202,3 +202,12 @@ def test_the_owner_in_a_replaced_version_removes_no_figure(browser, make, former
     browser.sign_in(action.owner)
     day = {"read_on": str(today())}
     browser.send("governance.remove_strategy_reading", day, id=action.id, expect=403)
+
+
+def test_other_actions_keep_their_figures_of_the_day_that_is_removed(office, session, make):
+    action = make.StrategyAction()
+    other = make.StrategyAction(aim=action.aim)
+    for each in (action, other):
+        make.StrategyReading(action_id=each.id)
+    office.send("governance.remove_strategy_reading", {"read_on": str(today())}, id=action.id)
+    assert session.scalars(select(StrategyReading.action_id)).all() == [other.id]

@@ -40,3 +40,13 @@ def test_an_action_that_is_handed_over_is_so_in_the_next_draft(browser, session,
     browser.fill("governance.hand_over_strategy_action", {"owner_id": str(new.id)}, id=action.id)
     draft = session.scalars(select(Strategy).filter_by(state="draft")).one()
     assert action.owner == draft.aims[0].actions[0].owner == new
+
+
+def test_a_draft_keeps_the_owner_that_it_chose_when_the_action_is_handed_over(browser, make):
+    new = make.BodySeat().person
+    action = make.StrategyAction()
+    draft = make.Strategy(state="draft", resolution=None)
+    copy = make.StrategyAction(aim__strategy=draft, first_id=action.id)
+    chosen = copy.owner
+    browser.fill("governance.hand_over_strategy_action", {"owner_id": str(new.id)}, id=action.id)
+    assert (action.owner, copy.owner) == (new, chosen)

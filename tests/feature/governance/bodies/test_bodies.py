@@ -460,3 +460,10 @@ def test_an_ordinary_seat_is_not_handed_on_in_what_became_the_assembly(office, m
     seat = make.BodySeat(body__kind=BodyKind.ASSEMBLY)
     page = office.fill("governance.hand_on_seat", id=seat.id, expect=422)
     assert "Here you choose who leads it." in page.select_one(".errors").text
+
+
+def test_an_account_alone_does_not_show_who_sits_in_a_public_body(browser, make, member):
+    make.BodySeat(body__slug="board", body__audience="everybody", person__name="Liv Moe")
+    for reader, reads in ((member, True), (make.Person(), False)):
+        browser.sign_in(reader)
+        assert ("Liv Moe" in browser.get("governance.body", slug="board").text) is reads

@@ -328,3 +328,43 @@ def test_in_the_assembly_one_of_its_people_has_to_be_named(browser, session, mak
         page = browser.fill("governance.step_out", answers, id=accounts.id, expect=422)
         assert message in page.text
     browser.fill("governance.step_out", {"person_id": str(chair.id)}, id=accounts.id)
+
+
+def test_the_next_meeting_does_not_tell_them_what_is_still_to_be_done(
+    browser, make, board, meeting, per, eva
+):
+    earlier = make.AgendaItem(meeting__body=board, meeting__starts_at=days(-10))
+    make.Recusal(item=earlier, person=per)
+    resolution = make.Resolution(body=board, item=earlier, title="A million", audience="body")
+    make.FollowUp(resolution=resolution)
+    for person, reads in ((eva, True), (per, False)):
+        browser.sign_in(person)
+        assert ("A million" in browser.get("governance.meeting", id=meeting.id).text) is reads
+
+
+def test_a_chair_who_stepped_out_reads_no_request_while_the_minutes_are_corrected(
+    browser, make, past_meeting, loan, kari, per, elect
+):
+    chair = elect("Cato Lie", SeatRole.CHAIR).person
+    make.Recusal(item=loan, person=chair)
+    browser.press("governance.meeting", "Send the minutes", id=past_meeting.id)
+    browser.sign_in(per)
+    browser.fill(
+        "governance.ask_correction", {"correction": "It is 2 million."}, id=past_meeting.id
+    )
+    browser.sign_in(kari)
+    browser.press("governance.minutes", "Correct the minutes", id=past_meeting.id)
+    for person, reads in ((kari, True), (chair, False)):
+        browser.sign_in(person)
+        assert ("2 million" in browser.get("governance.meeting", id=past_meeting.id).text) is reads
+
+
+def test_why_a_proposal_is_taken_back_is_not_for_who_stepped_out(
+    browser, make, board, elect, kari, eva, mails
+):
+    out, procedure = elect("Per Dahl"), make.WrittenProcedure(body=board)
+    make.WrittenAnswer(procedure=procedure, seat=out, choice="stepped_out")
+    browser.sign_in(kari)
+    browser.fill("governance.cancel_procedure", {"reason": "The rent went up."}, id=procedure.id)
+    told = {letter.recipient for letter in mails() if "The rent went up." in letter.text}
+    assert told == {kari.email, eva.email}

@@ -406,3 +406,34 @@ def test_the_document_of_approved_minutes_says_that_they_are_being_corrected(
     browser.press("governance.minutes", "Correct the minutes", id=sent.id)
     browser.get("governance.minutes_document", id=sent.id)
     assert [each["stands"] for each in written] == ["Approved", "Being corrected"]
+
+
+def test_who_has_left_does_not_read_the_minutes_of_a_meeting_that_they_missed(
+    browser, session, past_meeting, kari, eva
+):
+    away = select(MeetingAttendance).join(MeetingAttendance.seat)
+    session.scalars(away.where(BodySeat.person_id == eva.id)).one().presence = Presence.ABSENT
+    leave(session, past_meeting, eva)
+    browser.sign_in(kari)
+    browser.fill("governance.write_minutes", {"minutes_text": "Yes."}, id=past_meeting.items[0].id)
+    browser.press("governance.meeting", "Send the minutes", id=past_meeting.id)
+    browser.sign_in(eva)
+    for page in ("governance.meeting", "governance.minutes"):
+        browser.get(page, id=past_meeting.id, expect=404)
+
+
+def test_the_week_to_read_them_begins_anew_with_each_version(browser, sent, kari, at):
+    at(days(8))
+    browser.sign_in(kari)
+    browser.press("governance.minutes", "Correct the minutes", id=sent.id)
+    browser.press("governance.meeting", "Send the minutes", id=sent.id)
+    at(days(6))
+    browser.sign_in(kari)
+    page = browser.send("governance.settle_minutes", id=sent.id, expect=409)
+    assert "to read the minutes" in page.text
+
+
+def test_who_asks_for_a_correction_takes_their_approval_back(browser, session, sent, per):
+    approve(browser, per, sent)
+    browser.fill("governance.ask_correction", {"correction": "I objected."}, id=sent.id)
+    assert session.scalars(select(MeetingAttendance.approved_number)).all() == [None] * 3
