@@ -87,7 +87,7 @@ def is_disclosed(number: ReportNumber, earlier: Sequence[Shares]) -> bool:
     """
     if number.public or not number.who:
         return True
-    if 0 < len(number.who) - len(number.closed) < FEWEST:
+    if 0 < len(number.who.keys() - set(number.closed)) < FEWEST:
         return False
     apart = [*differences(number.who, earlier)]
     if number.checks_ends:  # others' corrected starts do not cover a lone change of the present

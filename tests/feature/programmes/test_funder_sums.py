@@ -6,20 +6,26 @@ import pytest
 
 from portal.models import CompanyFate, FigurePeriod, FigureTotal, FigureUnit
 from portal.programmes.presentation.funder_reports import sections_of
-from tests.feature.programmes.report_data import at, made, make_year
-from tests.feature.programmes.test_funder_copies import workbook_of
+from tests.feature.programmes.report_data import at, made
+from tests.feature.programmes.test_funder_copies import hand_over, workbook_of
 
 
 @pytest.fixture
-def report_of(app, browser, make, session):
-    """Make a report of companies that began with nothing, and told this in November or closed."""
-    programme = make.Programme()
+def programme(browser, make):
+    browser.sign_in(make.staff("programmes"))
+    return make.Programme()
+
+
+@pytest.fixture
+def tell(make, programme):
+    """Add a company that began with nothing, and told its grants three months later or closed."""
     grants = make.Figure(
         name_en="Grants", unit=FigureUnit.MONEY, period=FigurePeriod.YEAR, total=FigureTotal.SUM
     )
     make.PlannedFigure(programme=programme, figure=grants)
+    cohort = make.Cohort(programme=programme, starts_on=date(2025, 1, 1), ends_on=date(2025, 12, 1))
 
-    def tell(place, month, kroner, **more):
+    def answer(place, month, kroner, **more):
         day = date(2025, month, 1)
         request = make.FigureRequest(
             participation=place, as_of=day, due_on=day, state="accepted", answered_at=at(month),
@@ -28,27 +34,46 @@ def report_of(app, browser, make, session):
         if kroner is not None:
             make.FigureValue(request=request, figure=grants, hundredths=kroner * 100)
 
-    def report(*told):
-        for (place, _more), kroner in zip(make_year(make, programme), told, strict=False):
-            tell(place, 2, 0)
-            tell(place, 11, kroner, moment="during", months=9)
-        browser.sign_in(make.staff("programmes"))
-        return made(app, browser, session, programme)
+    def company(kroner, *, month=1):
+        place = make.Participation(cohort=cohort, joined_on=date(2025, month, 1), state="active")
+        answer(place, month, 0)
+        answer(place, month + 3, kroner, moment="during", months=3)
 
-    return report
+    return company
+
+
+def grants_in(browser, report):
+    [row] = [row for row in workbook_of(browser, report)["Numbers"] if row[1] == "Grants"]
+    return row
 
 
 @pytest.mark.parametrize(("others", "is_told"), [(0, True), (None, False)])
 def test_companies_that_closed_without_a_figure_are_not_among_the_three(
-    browser, report_of, others, is_told
+    app, browser, session, programme, tell, others, is_told
 ):
-    numbers = workbook_of(browser, report_of(750_000, others, others))["Numbers"]
-    [row] = [row for row in numbers if row[1] == "Grants"]
-    assert (750_000 in row) is is_told
+    for kroner in (750_000, others, others):
+        tell(kroner)
+    assert (750_000 in grants_in(browser, made(app, browser, session, programme))) is is_told
 
 
-def test_the_list_names_no_start_of_what_adds_up(browser, report_of):
-    report = report_of(100_000)
+@pytest.mark.parametrize("order", [1, -1])
+def test_nor_among_the_three_by_which_two_reports_differ(
+    app, browser, session, programme, tell, order
+):
+    for kroner in (750_000, None, None):
+        tell(100_000)
+        tell(kroner, month=7)
+    told = []
+    for last, total in [("2025-06-30", 300_000), ("2025-12-31", 1_050_000)][::order]:
+        report = made(app, browser, session, programme, to_on=last)
+        hand_over(browser, report)
+        told.append(total in grants_in(browser, report))
+    assert told == [True, False]
+
+
+def test_the_list_names_no_start_of_what_adds_up(app, browser, session, programme, tell):
+    tell(100_000)
+    report = made(app, browser, session, programme)
     [figures] = [each for each in sections_of(report) if each.key == "figures"]
     assert [row[2:] for row in figures.rows] == [["", 100_000]]
     assert "100,000" in browser.get("programmes.funder_report", id=report.id).text
