@@ -12,7 +12,7 @@ from portal.platform.mail import Letter
 
 TAKES_PART = N_("You get this because you look after %(company)s’s part in “%(cohort)s”.")
 MANAGER = N_("You get this because you run this cohort.")
-NO_MANAGER = N_("You get this because nobody on the team runs “%(cohort)s” any more.")
+NO_MANAGER = N_("You get this because nobody who runs “%(cohort)s” can see to it.")
 LISTED = N_("“%(title)s”, due on %(due)s")
 NEW_START = N_("“%(cohort)s” has a new first day: %(starts)s")
 WAS_TO_BEGIN = N_("“%(cohort)s” was to begin on %(before)s. It runs from %(starts)s to %(ends)s.")
@@ -25,7 +25,7 @@ OPEN_COMPANY = Sentence(N_("Open the company’s page"))
 
 
 def why_staff(cohort: Cohort, person: Person) -> str:
-    """Say why somebody on the team reads of a cohort: they run it, or nobody does."""
+    """Say why somebody on the team reads of a cohort: they run it, or nobody can."""
     return MANAGER if person.id == cohort.manager_id else NO_MANAGER
 
 

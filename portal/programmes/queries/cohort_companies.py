@@ -44,6 +44,7 @@ from portal.programmes.queries.company_needs import (
     signs,
     urgency,
 )
+from portal.programmes.queries.programmes import is_up_to
 from portal.programmes.rules import cohort_needs as rules
 from portal.programmes.rules.cohort_needs import (
     FollowedCompany,
@@ -167,16 +168,14 @@ class Cause:
 
 
 def causes_of_manager(needs: Collection[Need], *, actor: Actor, now: datetime) -> Sequence[Cause]:
-    """Return what companies need in the running cohorts that this person runs: one statement."""
+    """Return what the companies of running cohorts need that are up to somebody: one statement."""
     days = needed_since(actor=actor, now=now)
-    own = select(Cohort.id).where(
-        Cohort.manager_id == actor.id, Cohort.state == CohortState.RUNNING
-    )
     companies = (
         Participation.visible_to(actor)
         .join(Participation.organisation)
         .join(Participation.cohort)
-        .where(Participation.cohort_id.in_(own), Participation.state.in_(PRESENT))
+        .where(is_up_to(actor, now=now), Cohort.state == CohortState.RUNNING)
+        .where(Participation.state.in_(PRESENT))
         .with_only_columns(
             Participation.cohort_id, Cohort.name_en, Cohort.name_nb, Organisation.display_name,
             *(days[need].label(need.name) for need in needs),

@@ -141,7 +141,7 @@ def select_absent_mentors(actor: Actor, *, now: datetime) -> AnySelect | None:
         .join(Mentoring.participation)
         .join(Participation.cohort)
         .join(Participation.organisation)
-        .where(Cohort.manager_id == actor.id, or_(away, stopped_lately(now=now)))
+        .where(is_up_to(actor, now=now), or_(away, stopped_lately(now=now)))
         .group_by(Mentor.id, Person.name, Mentor.away_from, Mentor.away_until, Mentor.ended_on)
         .order_by(Mentor.ended_on.is_(None), Mentor.away_from, Mentor.id)
         .limit(FEW)

@@ -164,7 +164,7 @@ def select_places_without_history(actor: Actor, *, now: datetime) -> AnySelect |
         .join(Participation.cohort)
         .join(Participation.organisation)
         .join(Participation.agreement)
-        .where(Cohort.manager_id == actor.id, actor.is_outside(Participation.organisation_id))
+        .where(is_up_to(actor, now=now), actor.is_outside(Participation.organisation_id))
         .where(Participation.state.in_(PRESENT), Participation.signed_at.is_(None))
         .where(cast(Agreement.support, String) != "[]", ~has_history)
         .order_by(Participation.joined_on, Participation.id)

@@ -189,10 +189,10 @@ def notify_postponement(
     now: datetime,
 ) -> None:
     """Tell whoever runs a cohort that a company cannot sign, and why: once for each reason."""
-    if was_reminded(about.id, reason.text):
+    people = responsible_staff(cohort, outside=company.id, now=now)
+    if not people or was_reminded(about.id, reason.text):
         return
     db.session.add(Reminder(subject_id=about.id, rule=reason.text, sent_at=now))
-    people = responsible_staff(cohort, outside=company.id, now=now)
     mail.queue(
         *(
             letters.postponement_notice(company, cohort, reason, to=person, until=until)
