@@ -13,7 +13,6 @@ from portal.governance.bodies.queries import seats as queries
 from portal.governance.bodies.service.successions import (
     LEFT,
     ask_who_follows,
-    predecessors,
     successor_of,
 )
 from portal.governance.bodies.workflow import SEAT_REQUEST
@@ -62,8 +61,8 @@ def end_seats(*which: ColumnElement[bool], now: datetime) -> Sequence[BodySeat]:
     seats = db.session.scalars(rows.options(*whole)).all()
     followed = [seat for seat in seats if successor_of(seat) not in (None, *seats)]
     for seat in seats:
-        if seat.starts_at > now and not any(each in followed for each in predecessors(seat)):
-            ask_who_follows(seat)
+        if seat.starts_at > now:
+            ask_who_follows(seat, but=followed)
         is_held = seat.starts_at <= now and seat.body.dissolved_on is None
         seat.awaits_successor = is_held and seat not in followed
         seat.ends_at, seat.reason = max(now, seat.starts_at), LEFT

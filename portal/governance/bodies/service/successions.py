@@ -110,9 +110,9 @@ def likely_predecessors(seat: BodySeat) -> Sequence[BodySeat]:
     return db.session.scalars(own_first.limit(1)).all()
 
 
-def ask_who_follows(seat: BodySeat) -> None:
-    """Put the seats before one back on the desk when its holder drops out."""
-    for earlier in predecessors(seat):
+def ask_who_follows(seat: BodySeat, *, but: Sequence[BodySeat] = ()) -> None:
+    """Put the seats before one back on the desk when its holder drops out, `but` for some."""
+    for earlier in (each for each in predecessors(seat) if each not in but):
         if earlier.reason == HANDED_ON and successor_of(earlier) in {None, seat}:
             earlier.reason = ""
         elif earlier.reason == LEFT:

@@ -34,6 +34,7 @@ from portal.models import (
     SeatRole,
     StoredFile,
     WrittenAnswer,
+    WrittenProcedure,
     seat_counts,
     stepped_out_of,
 )
@@ -331,7 +332,7 @@ def people_expected(of: BodyMeeting, *, now: datetime) -> Sequence[Person]:
     return [each for each in people_to_call(of, now=now) if each.id in still_there]
 
 
-def people_who_lead(of: BodyMeeting, *, now: datetime) -> Sequence[Person]:
+def people_who_lead(of: BodyMeeting | WrittenProcedure, *, now: datetime) -> Sequence[Person]:
     """Return the chair, the deputy chair and the secretary of a body."""
     leading = (SeatRole.CHAIR, SeatRole.VICE_CHAIR, SeatRole.SECRETARY)
     leader_ids = select(BodySeat.person_id).where(

@@ -15,6 +15,7 @@ from portal.governance.meetings import policy, rules
 from portal.governance.meetings.audit_actions import ResolutionAction
 from portal.governance.meetings.mails import written_procedures as letters
 from portal.governance.meetings.queries import written_procedures as queries
+from portal.governance.meetings.queries.meetings import people_who_lead
 from portal.governance.meetings.queries.resolutions import people_who_left
 from portal.governance.meetings.service.resolutions import (
     ResolutionWords,
@@ -198,7 +199,7 @@ def close(
         audit.record(ResolutionAction.LAPSED, procedure, actor=actor, now=now, about=counted)
         mail.queue(*letters.result_letters(procedure, readers, now=now))
         return
-    words = words_of(procedure, adopted=result.is_adopted, without=out)
+    words = words_of(procedure, adopted=result.is_adopted, without=out, now=now)
     old = choose_replaced(procedure.replaces, replaces_id) if result.is_adopted else None
     decide(procedure, words, replaces=old, about=counted, actor=actor, now=now)
     mail.queue(*letters.result_letters(procedure, readers, now=now))
@@ -224,21 +225,23 @@ def decide(
 
 
 def words_of(
-    procedure: WrittenProcedure, *, adopted: bool, without: Collection[UUID]
+    procedure: WrittenProcedure, *, adopted: bool, without: Collection[UUID], now: datetime
 ) -> ResolutionWords:
     """Return the resolution that a proposal became. Only what is adopted is carried out.
 
-    Where whoever was to do so stepped out, it falls to the sender, who can choose another.
+    Where whoever was to do so stepped out, it falls to the sender, else to who leads the body.
     """
-    owner_id = procedure.sent_by_id if procedure.owner_id in without else procedure.owner_id
-    carried_out = adopted and owner_id not in without
+    owner_id = procedure.owner_id
+    if owner_id in without:
+        leaders = (each.id for each in people_who_lead(procedure, now=now))
+        owner_id = next((id for id in (procedure.sent_by_id, *leaders) if id not in without), None)
     return ResolutionWords(
         title=procedure.title,
         text=procedure.proposal,
         outcome=ResolutionOutcome.ADOPTED if adopted else ResolutionOutcome.REJECTED,
         audience=procedure.audience,
-        owner_id=owner_id if carried_out else None,
-        due_on=procedure.due_on if carried_out and owner_id else None,
+        owner_id=owner_id if adopted else None,
+        due_on=procedure.due_on if adopted and owner_id else None,
     )
 
 

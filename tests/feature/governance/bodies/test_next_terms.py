@@ -351,8 +351,8 @@ def test_between_two_terms_one_hears_that_a_meeting_is_off_or_falls_between_them
 def test_a_seat_that_is_handed_on_waits_for_nobody_when_the_next_chair_leaves(
     app, browser, session, make, give
 ):
-    member = give("Liv", ends_on=day(10))
-    appoint_from_day_11(browser, member, role="chair")
+    chair, member = give("Ola", role="chair", ends_on=day(10)), give("Liv", ends_on=day(10))
+    browser.fill("governance.hand_on_seat", {"email": member.person.email}, id=chair.id)
     browser.fill("governance.hand_on_seat", {"email": make.Person().email}, id=member.id)
     liv = member.person
     session.refresh(liv)
@@ -360,4 +360,4 @@ def test_a_seat_that_is_handed_on_waits_for_nobody_when_the_next_chair_leaves(
     session.commit()
     with app.app_context(), transaction():
         departures.end_with_account(liv, now=clock.now())
-    assert (member.reason, member.awaits_successor) == ("left", False)
+    assert (member.reason, member.awaits_successor, chair.reason) == ("left", False, "")

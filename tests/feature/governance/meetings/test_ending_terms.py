@@ -118,3 +118,25 @@ def test_a_meeting_that_moves_into_a_term_is_called_and_leaves_without_its_link(
     [letter] = [each for each in mails() if each.person_id == liv.id]
     assert methods([letter], liv) == ["CANCEL"]
     assert "meet.example" not in letter.calendar
+
+
+def test_the_task_of_a_sender_who_steps_out_falls_to_the_chair(browser, session, elect, kari, per):
+    chair = elect("Ola Berg", "chair").person
+    proposal = {"title": "A hall", "proposal": "Rent it.", "owner_id": str(kari.id)}
+    browser.sign_in(kari)
+    closes = {"closes_at": f"{today() + timedelta(days=3)}T12:00"}
+    browser.fill("governance.propose_in_writing", proposal | closes, slug="styret")
+    id = session.scalar(select(WrittenProcedure.id))
+    for person, choice in ((kari, "stepped_out"), (per, "yes"), (chair, "yes")):
+        browser.sign_in(person)
+        browser.send("governance.answer_in_writing", {"choice": choice}, id=id)
+    browser.send("governance.close_procedure", id=id)
+    assert session.scalars(select(FollowUp)).one().owner == chair
+
+
+def test_a_secretary_who_stepped_out_reads_who_writes_those_minutes(
+    browser, make, past_meeting, kari
+):
+    make.Recusal(item=past_meeting.items[0], person=kari)
+    browser.sign_in(kari)
+    assert "appoint a deputy chair" in browser.get("governance.meeting", id=past_meeting.id).text
