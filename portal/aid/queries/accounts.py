@@ -208,14 +208,14 @@ def has_line(which: ColumnElement[bool]) -> ColumnElement[bool]:
 def has_no_aid() -> ColumnElement[bool]:
     """Select places that are signed for, and of which the ledger does not say their worth.
 
-    A worth that was entered and taken back in full was a mistake, and says nothing. An agreement
-    that lists what the place brings says its worth, also where none of that is aid.
+    A worth that was entered and taken back in full was a mistake, and says nothing. A signed
+    agreement that lists what the place brings says its worth, also where none of that is aid.
     """
     by_offer = select(Offer.agreement_id).where(
         Offer.application_id == Participation.application_id, Offer.state == OfferState.ACCEPTED
     )
     signed = or_(
-        Agreement.id == Participation.agreement_id,
+        and_(Agreement.id == Participation.agreement_id, Participation.signed_at.is_not(None)),
         Agreement.id.in_(by_offer.correlate(Participation)),
     )
     is_listed = exists().where(signed, cast(Agreement.support, String) != "[]")

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import false, select
 
 from portal.core.errors import Mistake, Refused, present
 from portal.core.wording import N_, Sentence
@@ -29,7 +29,6 @@ from portal.programmes.audit_actions import FigureAction
 from portal.programmes.mails import figures as letters
 from portal.programmes.queries import figure_requests as queries
 from portal.programmes.rules.figure_times import (
-    ANSWER_WITHIN,
     OVER,
     SILENT_AFTER,
     STILL_ASKED,
@@ -196,7 +195,7 @@ def propagate_closure(
     """Apply a closure or sale to the company's other requests, or undo that."""
     place = request.participation or present(request.application)
     if request.fate in OVER:
-        waive_elsewhere(request, actor=actor, now=now)
+        waive_elsewhere(request, corrects=was_over, actor=actor, now=now)
     elif was_over and not queries.end_reported_elsewhere(place):
         ask_elsewhere(request, now=now)
 
@@ -215,22 +214,22 @@ def ask_elsewhere(request: FigureRequest, *, now: datetime) -> None:
             ask_again(each, actor=PORTAL, now=now)
 
 
-def waive_elsewhere(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
+def waive_elsewhere(request: FigureRequest, *, corrects: bool, actor: Actor, now: datetime) -> None:
     """Take that a company closed or was sold as its answer to what other programmes ask, too.
 
-    It says nothing of a day long before. A correction goes where the first answer went.
+    It says nothing of a day long before. What `corrects` an answer goes where that went.
     """
     is_copy = (FigureRequest.state == FigureRequestState.WAIVED) & FigureRequest.fate.in_(OVER)
     others = select(FigureRequest).where(
         FigureRequest.organisation_id == request.organisation_id,
         FigureRequest.id != request.id,
         FigureRequest.moment != FigureMoment.START,
-        FigureRequest.state.in_(queries.UNANSWERED) | is_copy,
+        FigureRequest.state.in_(queries.UNANSWERED) | (is_copy if corrects else false()),
     )
     for each in db.session.scalars(others.with_for_update()):
         if each.state in queries.UNANSWERED:
             waive(each, actor=actor, now=now)
-        if each.as_of >= request.as_of - ANSWER_WITHIN:
+        if each.as_of >= request.as_of - STILL_ASKED:
             each.fate = request.fate
 
 

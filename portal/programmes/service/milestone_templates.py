@@ -107,7 +107,8 @@ def give(
     """
     if not policy.runs(actor, cohort):
         raise NotAllowed
-    words = {each: words_in(cohort, each, due_on=due_on, now=now) for each in templates}
+    distinct = {each.title: each for each in templates}.values()  # older ones may share a title
+    words = {each: words_in(cohort, each, due_on=due_on, now=now) for each in distinct}
     companies = chosen_companies(cohort, ids, actor=actor)
     for company in sorted(companies, key=lambda each: each.id):
         lock(company)

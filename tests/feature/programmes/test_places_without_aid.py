@@ -3,6 +3,8 @@
 import pytest
 from sqlalchemy import select
 
+from portal.aid.queries.accounts import has_no_aid
+from portal.extensions import db
 from portal.models import AidEntry, CohortState, OfferState, Participation
 from tests.factories.base import days
 
@@ -57,3 +59,11 @@ def test_a_worth_of_no_kroner_needs_no_rate(browser, session, make, team, cohort
     browser.fill("aid.enter_earlier", answers, slug=company.slug, place=place.id)
     assert session.scalars(select(AidEntry.cents)).all() == [0]
     assert not places_to_value(browser, team)
+
+
+def test_a_list_that_was_never_signed_says_nothing_of_a_place(app, session, make, cohort):
+    agreement = make.Agreement(cohort_id=cohort.id, support=[DESK | {"price": 0}])
+    make.Participation(agreement=agreement, state="graduated", left_on=days(0).date())
+    session.commit()
+    with app.app_context():
+        assert db.session.scalar(select(Participation.id).where(has_no_aid()))
