@@ -125,3 +125,22 @@ def test_per_cents_are_averaged_and_the_funder_does_not_read_that_just_one_is_mi
     assert row[2:6] == [10, 30.33, "%", "at least 3 of 4 companies"]
     book = dict(row[:2] for row in workbook_of(browser, report)["Code book"])
     assert [name for name in book if "the average" in book[name]] == [figure.name_en]
+
+
+def test_an_applicant_who_was_turned_down_is_none_of_the_companies_that_a_figure_covers(
+    app, browser, session, make, programme, places, figure, tell
+):
+    for place in places[:3]:
+        tell(place, 2, 2)
+        tell(place, 11, 5)
+    refused = make.Application(call=make.Call(programme=programme), sent=True, state="unsuccessful")
+    for month in (2, 11):
+        day = date(2025, month, 1)
+        asked = make.FigureRequest(
+            participation=None, application=refused, organisation=refused.organisation, as_of=day,
+            due_on=day, state="accepted", answered_at=at(month), figures=[figure],
+        )  # fmt: skip
+        make.FigureValue(request=asked, figure=figure, hundredths=40_00)
+    report = made(app, browser, session, programme)
+    [row] = [row for row in workbook_of(browser, report)["Numbers"] if row[1] == figure.name_en]
+    assert row[2:] == [6, 15, None, "3 of 3 companies"]

@@ -105,3 +105,33 @@ def test_aid_that_an_older_report_has_is_no_change(app, browser, session, make, 
         browser.fill("programmes.funder_report", FINAL, id=report.id)
     following = made(app, browser, session, programme, from_on="2026-01-01", to_on="2026-03-31")
     assert following.content["older_aid"] == []
+
+
+def test_a_report_is_compared_with_the_one_on_its_programme_that_was_handed_over_last(
+    app, browser, session, make, places
+):
+    programme = places[0].cohort.programme
+    autumn = made(app, browser, session, programme, from_on="2025-07-01")
+    spring = made(app, browser, session, programme, to_on="2025-06-30")
+    elsewhere = made(app, browser, session, make.Programme())
+    for report in (autumn, spring, elsewhere):
+        browser.fill("programmes.funder_report", FINAL, id=report.id)
+    hold_hour(make, places[0], 2)
+    following = made(app, browser, session, programme, from_on="2026-01-01", to_on="2026-03-31")
+    page = browser.get("programmes.funder_report", id=following.id)
+    assert "in the last report, for 1 January 2025 to 30 June 2025" in page.text
+
+
+def test_a_draft_that_misses_a_change_of_older_aid_is_made_again(
+    app, browser, session, make, places
+):
+    programme = places[0].cohort.programme
+    spring = made(app, browser, session, programme, to_on="2025-06-30")
+    browser.fill("programmes.funder_report", FINAL, id=spring.id)
+    autumn = made(app, browser, session, programme, from_on="2025-07-01")
+    winter = made(app, browser, session, programme, from_on="2026-01-01", to_on="2026-03-31")
+    about = {"about_type": "participation", "about_id": places[0].id, "created_at": clock.now()}
+    make.AidEntry(organisation=places[0].organisation, granted_on=date(2025, 3, 1), **about)
+    browser.fill("programmes.funder_report", FINAL, id=autumn.id)
+    page = browser.fill("programmes.funder_report", FINAL, id=winter.id, expect=409)
+    assert "Make it again, so that it says what has changed." in page.text

@@ -6,10 +6,12 @@ from datetime import UTC, date, datetime
 import pytest
 from sqlalchemy import select
 
+from portal.core import clock
 from portal.members.privacy.retention import batches
 from portal.members.privacy.retention.rules import BY_KEY
 from portal.models import Cluster
 from portal.platform.database import transaction
+from portal.programmes import jobs as programme_jobs
 from tests.feature.programmes.report_data import made
 from tests.feature.programmes.test_funder_copies import (
     NOT_TOLD,
@@ -152,3 +154,69 @@ def test_how_one_more_company_ended_is_not_worked_out_from_the_zeros_beside_it(
     hand_over(browser, spring)
     assert endings(spring) == [3, 0, 0, 3, 0]
     assert endings(made(app, browser, session, programme)) == [4, *[NOT_TOLD] * 4]
+
+
+def clear(app, session, rule):
+    session.commit()
+    with app.app_context(), transaction():
+        assert batches.clear_batch(BY_KEY[rule], now=TEN_YEARS_LATER)
+    session.expire_all()
+
+
+def test_it_stays_when_the_worker_runs_its_job_once_more(app, browser, session, programme, tell):
+    report = made(app, browser, session, programme)
+    hand_over(browser, report)
+    before = workbook_of(browser, report)
+    tell(programme, 2, a=2, b=2, c=2)
+    session.commit()
+    with app.app_context():
+        programme_jobs.make_report(str(report.id))
+    assert workbook_of(browser, report) == before
+
+
+def test_figures_that_are_cleared_leave_the_lines_of_what_has_changed(
+    app, browser, session, programme, tell
+):
+    tell(programme, 1, a=77)
+    tell(programme, 5, a=80)
+    hand_over(browser, made(app, browser, session, programme))
+    tell(programme, 11, a=90)
+    later = made(app, browser, session, programme)
+
+    def changed_cells():
+        page = browser.get("programmes.funder_report", id=later.id)
+        return {cell.text for cell in page.select("#changes ~ details td")}
+
+    assert {"77", "80", "90"} < changed_cells()
+    clear(app, session, "figures")
+    assert not {"77", "80", "90"} & changed_cells()
+
+
+def test_lists_that_were_cleared_are_not_compared_line_by_line(
+    app, browser, session, make, programme
+):
+    place = make.Participation(cohort__programme=programme, state="active")
+    make.Milestone(participation=place, due_on=date(2025, 5, 1))
+    hand_over(browser, made(app, browser, session, programme))
+    clear(app, session, "report_lists")
+    make.Milestone(participation=place, due_on=date(2025, 8, 1))
+    page = browser.get("programmes.funder_report", id=made(app, browser, session, programme).id)
+    assert "1 → 2" in page.text
+    assert not page.select("#changes ~ details")
+
+
+def test_what_it_says_of_the_older_aid_of_a_company_goes_with_its_lists(
+    app, browser, session, make, programme
+):
+    place = make.Participation(cohort__programme=programme, state="active")
+    for first, last in (("2024-01-01", "2024-06-30"), ("2024-07-01", "2024-12-31")):
+        hand_over(browser, made(app, browser, session, programme, from_on=first, to_on=last))
+    about = {"about_type": "participation", "about_id": place.id, "created_at": clock.now()}
+    make.AidEntry(organisation=place.organisation, granted_on=date(2024, 3, 1), **about)
+    make.Milestone(participation=place, due_on=date(2025, 5, 1))
+    report = made(app, browser, session, programme)
+    hand_over(browser, report)
+    name = place.organisation.display_name
+    assert f"{name} was given" in browser.get("programmes.funder_report", id=report.id).text
+    clear(app, session, "report_lists")
+    assert name not in browser.get("programmes.funder_report", id=report.id).text

@@ -51,6 +51,11 @@ def test_two_totals_together_leave_nobody_alone_in_a_third():
     assert is_disclosed(number(first | second | dict.fromkeys("hij", 1)), [first, second])
 
 
+def test_a_half_is_not_told_where_the_whole_came_before_the_other_half():
+    first, second = dict.fromkeys("abcd", 1), dict.fromkeys("efg", 1)
+    assert not is_disclosed(number(second), [first | second | {"h": 1}, first])
+
+
 def test_of_a_figure_it_is_not_told_that_one_or_two_companies_are_missing():
     missing = [
         is_few_missing(number({"a": 1, "b": 1, "c": 1}, asked=asked)) for asked in range(3, 7)
@@ -109,6 +114,11 @@ def counted(key, who, part_of=""):
 def test_parts_that_are_told_leave_nobody_alone_in_the_rest(parts, told):
     numbers = [counted(str(place), who, "all") for place, who in enumerate(parts)]
     assert disclosed_keys([counted("all", "".join(parts)), *numbers], {}) == told
+
+
+def test_two_parts_of_one_company_each_do_not_hide_each_other():
+    parts = [counted(str(place), who, "all") for place, who in enumerate(("abcd", "e", "f"))]
+    assert disclosed_keys([counted("all", "abcdef"), *parts], {}) == {"all"}
 
 
 def test_names_and_aid_are_told_anyway():
