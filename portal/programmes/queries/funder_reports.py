@@ -116,6 +116,7 @@ def disclosed_before(report: FunderReport) -> Mapping[str, Sequence[Shares]]:
             for number in section.numbers:
                 if number.who and number.key in keys:
                     disclosed[number.key].append(number.who)
+                    disclosed[number.closed_key].append(dict.fromkeys(number.closed))
                     if number.before is not None and is_start_disclosed(number, disclosed):
                         disclosed[number.start.key].append(number.start.who)
     return disclosed

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, replace
+from dataclasses import asdict
 from uuid import UUID
 
 from sqlalchemy import Row, select
@@ -12,7 +12,6 @@ from portal.extensions import db
 from portal.models import (
     PORTAL,
     Actor,
-    CompanyFate,
     Figure,
     FigureRequest,
     FigureTotal,
@@ -41,14 +40,12 @@ def figures(programme: Programme, period: Period) -> ReportSection:
     """Return each figure from the start to now, over the companies that answered both times."""
     companies, requested = participants(programme), requested_figures(programme)
     changes = changes_by_company(programme, requested, period)
-    gone, numbers, rows, records = closed_companies(programme), [], [], []
+    numbers, rows, records = [], [], []
     for figure in requested:
         own = changes[figure.key]
         counted = {id: own[id] for id in companies if id in own and own[id].counted}
         number = report_number(figure, counted, companies=len(own), among=requested)
-        # A report of a later period may have been handed over first, with their zeros.
-        later = [str(id) for id in gone if id not in counted]
-        numbers.append(replace(number, closed=[*number.closed, *later]))
+        numbers.append(number)
         rows += [
             (companies[id].display_name, number.name, start_of(each), each.now / 100)
             for id, each in counted.items()
@@ -83,15 +80,8 @@ def report_number(
         closed=closed,
         public=False,
         checks_ends=True,
+        recalls_closed=True,
     )
-
-
-def closed_companies(programme: Programme) -> Sequence[UUID]:
-    """Return the companies of a programme that have closed, in whichever period."""
-    closed = select(FigureRequest.organisation_id).where(
-        is_of_participant(programme), FigureRequest.fate == CompanyFate.CLOSED
-    )
-    return db.session.scalars(closed.distinct().order_by(FigureRequest.organisation_id)).all()
 
 
 def participants(programme: Programme) -> Mapping[UUID, Row[UUID, str, UUID | None]]:

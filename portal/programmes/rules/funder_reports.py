@@ -23,7 +23,8 @@ class ReportNumber:
     `part_of` another add up to it. With `checks_ends` the value before and the present one are
     each a total of their own, and a public total that `hides_zeros` takes its empty parts along
     where they would give another away; reports that were handed over without stay as they were.
-    Everybody knows that the companies that are `closed` bring 0, so they hide nobody.
+    Everybody knows that the companies that are `closed` bring 0, so they hide nobody; with
+    `recalls_closed` nor do those of the reports that were handed over before.
     `told` and `start_told` say what the funder read, once the shares cannot decide that any more.
     """
 
@@ -38,6 +39,7 @@ class ReportNumber:
     asked: int = 0
     closed: Sequence[str] = ()
     checks_ends: bool = False
+    recalls_closed: bool = False
     hides_zeros: bool = False
     told: bool | None = None
     start_told: bool | None = None
@@ -48,6 +50,11 @@ class ReportNumber:
         who = {id: each[:1] if isinstance(each, list) else None for id, each in self.who.items()}
         start = replace(self, key=f"{self.key}.start", value=self.before, before=None, who=who)
         return replace(start, checks_ends=False, closed=())
+
+    @property
+    def closed_key(self) -> str:
+        """Under which key the closed companies stand among what was disclosed."""
+        return f"{self.key}.closed"
 
     @classmethod
     def of(cls, stored: Mapping[str, Any]) -> "ReportNumber":
@@ -80,18 +87,21 @@ class ReportSection:
         return cls(**{**stored, "numbers": numbers})
 
 
-def is_disclosed(number: ReportNumber, earlier: Sequence[Shares]) -> bool:
+def is_disclosed(
+    number: ReportNumber, earlier: Sequence[Shares], closed_earlier: Sequence[Shares] = ()
+) -> bool:
     """Tell whether a number may be disclosed, given the totals that were disclosed `earlier`.
 
     Subtracting one or two totals from another reveals the shares of the remaining companies.
     """
     if number.public or not number.who:
         return True
-    if 0 < len(number.who.keys() - set(number.closed)) < FEWEST:
+    if 0 < len(number.who) - len(number.closed) < FEWEST:
         return False
     apart = [*differences(number.who, earlier)]
     if number.checks_ends:  # others' corrected starts do not cover a lone change of the present
-        new, *before = (present_shares(each, number.closed) for each in (number.who, *earlier))
+        closed = set(number.closed).union(*(closed_earlier if number.recalls_closed else ()))
+        new, *before = (present_shares(each, closed) for each in (number.who, *earlier))
         apart += differences(new, before)
     return len(number.who) >= FEWEST and all(not alone or len(alone) >= FEWEST for alone in apart)
 
@@ -155,7 +165,11 @@ def disclosed_keys(
     """
     if any(each.told is not None for each in numbers):
         return {each.key for each in numbers if each.told}
-    disclosed = {each.key for each in numbers if is_disclosed(each, earlier.get(each.key, ()))}
+    disclosed = {
+        each.key
+        for each in numbers
+        if is_disclosed(each, earlier.get(each.key, ()), earlier.get(each.closed_key, ()))
+    }
     for total in numbers:
         parts = [each for each in numbers if each.part_of == total.key and each.who]
         while total.key in disclosed and can_be_derived(

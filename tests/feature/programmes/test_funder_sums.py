@@ -77,3 +77,15 @@ def test_the_list_names_no_start_of_what_adds_up(app, browser, session, programm
     [figures] = [each for each in sections_of(report) if each.key == "figures"]
     assert [row[2:] for row in figures.rows] == [["", 100_000]]
     assert "100,000" in browser.get("programmes.funder_report", id=report.id).text
+
+
+def test_nor_where_the_draft_is_older_than_their_closing(app, browser, session, programme, tell):
+    for _company in range(3):
+        tell(100_000)
+    half = made(app, browser, session, programme, to_on="2025-06-30")
+    for kroner in (750_000, None, None):
+        tell(kroner, month=7)
+    year = made(app, browser, session, programme)
+    hand_over(browser, year)
+    assert 1_050_000 in grants_in(browser, year)
+    assert 300_000 not in grants_in(browser, half)
