@@ -257,7 +257,8 @@ def test_aid_goes_after_ten_years_with_what_was_taken_back(app, session, make, c
         organisation=company, scheme=scheme, kind=AidKind.REVERSED, cents=-1, reverses_id=old.id
     )
     kept = make.AidEntry(organisation=company, scheme=scheme)
-    session.add(AidNotice(entry_id=old.id, register_due_on=date(2015, 2, 1)))
+    for entry in (old, kept):
+        session.add(AidNotice(entry_id=entry.id, register_due_on=entry.granted_on))
     session.commit()
     [rule] = [rule for rule in RULES if rule.key == "aid"]
     with app.app_context(), transaction():
@@ -266,3 +267,4 @@ def test_aid_goes_after_ten_years_with_what_was_taken_back(app, session, make, c
         rule.clear(due, now=NOW)
     session.rollback()
     assert session.scalars(select(AidEntry.id)).all() == [kept.id]
+    assert session.scalars(select(AidNotice.entry_id)).all() == [kept.id]

@@ -20,7 +20,9 @@ def test_earlier_aid_stays_confirmed_only_where_that_of_a_bought_company_is_know
     lost = make.Organisation(number_kind="norwegian" if number else "none", number=number)
     for company in (kept, lost) if is_confirmed else (kept,):
         make.AidHistory(organisation_id=company.id)
+    other = make.AidHistory().organisation_id
     merge_organisations(app, session, make, kept, lost)
+    assert other in session.scalars(select(AidHistory.organisation_id))
     assert (kept.id in session.scalars(select(AidHistory.organisation_id))) is stays_confirmed
     preview = sentences(session.scalars(select(MergeRecord)).one().counted["clashes"])
     assert any("granted nothing" in each.text for each in preview) is not stays_confirmed

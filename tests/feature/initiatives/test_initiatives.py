@@ -446,3 +446,12 @@ def test_a_new_file_takes_the_place_of_that_of_a_contract(browser, make, lead):
     browser.get("files.show", id=ids[0], expect=404)
     browser.get("files.show", id=ids[1])
     assert "signed.pdf" in browser.response.headers["Content-Disposition"]
+
+
+def test_an_event_stays_with_one_initiative_when_another_chooses_it(browser, session, make, lead):
+    event, other = make.Event(), make.Initiative()
+    session.execute(initiative_event.insert().values(initiative_id=other.id, event_id=event.id))
+    browser.sign_in(lead.person)
+    browser.fill("initiatives.stories", {"events": str(event.id)}, slug=lead.initiative.slug)
+    chosen_by = session.scalars(select(initiative_event.c.initiative_id))
+    assert set(chosen_by) == {lead.initiative.id, other.id}

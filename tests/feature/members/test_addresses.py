@@ -7,6 +7,7 @@ from sqlalchemy import func, select
 
 from portal.core import clock
 from portal.models import AddressClaim, AuditEvent, EmailAddress, LoginSession, Person
+from tests.feature.governance.merges import merge_people
 from tests.feature.members.conftest import PASSWORD, path_in
 from tests.feature.members.test_accounts import NEW
 
@@ -224,8 +225,9 @@ def back_after_a_year(browser, kari, second):
 
 @pytest.mark.both_databases
 def test_who_is_back_after_a_year_goes_on_with_another_address_of_theirs(
-    browser, session, kari, letters, back_after_a_year
+    browser, session, make, kari, letters, back_after_a_year
 ):
+    other = make.Person()
     browser.press("members.confirm_address", SECOND)
     assert (kari.email, kari.verified_at) == (FIRST, None), "nothing counts before it is proven"
     link = path_in(letters(SECOND)[-1], "/verify/")
@@ -234,6 +236,7 @@ def test_who_is_back_after_a_year_goes_on_with_another_address_of_theirs(
     assert f"{FIRST} is removed" in page
     browser.fill("members.verify", token=link.removeprefix("/verify/"))
     assert set(addresses_of(session, kari)) == {SECOND}
+    assert set(addresses_of(session, other)) == {other.email}
     assert kari.email == SECOND
     assert SECOND in letters(FIRST)[-1].text
     browser.get("members.addresses")
@@ -246,3 +249,10 @@ def test_who_is_back_after_a_year_names_no_address_that_is_not_theirs(
     for address in ("new@example.org", make.Person().email):
         browser.send("members.confirm_address", {"address": address}, expect=409)
         assert letters(address) == []
+
+
+def test_addresses_stay_when_the_accounts_of_somebody_else_are_merged(
+    app, session, make, kari, second
+):
+    merge_people(app, session, make, make.Person(), make.Person())
+    assert set(addresses_of(session, kari)) == {FIRST, SECOND}

@@ -339,3 +339,26 @@ def test_applicants_are_looked_up_while_they_wait_or_are_compared(
     row.figures_agreed_at = clock.now()
     work()
     assert f"regnskap/{LYS}" in " ".join(open_registers.paths())
+
+
+def test_what_is_told_of_one_company_ends_no_link_of_another(
+    session, open_registers, company, work
+):
+    for day, number in enumerate((LYD, LYS)):
+        company(number)
+        own = owned(number, "DATTER AS", "100 %")
+        open_registers.bodies[f"/konsernstruktur/{number}"] = owned("311", "MOR AS", "", own)
+        work(days=day)
+    assert session.scalars(select(CompanyGroupLink.ended_on)).all() == [None, None]
+
+
+def test_another_number_of_one_company_leaves_the_accounts_of_the_others(
+    session, make, browser, open_registers, company, work
+):
+    row, other = company(), company(LYS)
+    open_registers.bodies |= {f"/regnskap/{number}": [year(2025)] for number in (LYD, LYS)}
+    work()
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.identity", {"number": "346281944"}, slug=row.slug)
+    assert [each.organisation_id for each in years(session)] == [other.id]
+    assert session.scalars(select(CompanyRecord.organisation_id)).all() == [other.id]

@@ -170,3 +170,11 @@ def test_the_account_of_a_candidate_does_not_go_during_the_election(make, merge,
     with pytest.raises(Refused, match="election"):
         merge(kept, lost)
     merge(lost, kept)
+
+
+def test_who_else_stepped_out_of_the_same_item_stays_out(session, make, merge):
+    own = make.Recusal()
+    twin, other = make.Recusal(item=own.item), make.Recusal(item=own.item)
+    out = {own.person_id, other.person_id}
+    merge(own.person, twin.person)
+    assert set(session.scalars(select(Recusal.person_id))) == out

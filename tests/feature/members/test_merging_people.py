@@ -273,3 +273,10 @@ def test_who_lost_a_role_by_a_merge_can_be_their_own_successor(
 def test_staff_are_asked_where_the_only_administrator_was_merged(make, staff, merged, letters):
     merged(make.colleague(make.Organisation(display_name="Firm")), make.Person(name="Kari"))
     assert "Kari asks to join Firm" in [each.subject for each in letters(staff["first"].email)]
+
+
+def test_the_places_of_others_stay_theirs(make, merged):
+    other = make.Person()
+    place = make.guest(make.ticket(make.Event(), 9), person=other)
+    merged(make.Person(), make.Person())
+    assert place.person_id == other.id

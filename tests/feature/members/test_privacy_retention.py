@@ -12,6 +12,7 @@ from portal.members.privacy.retention import batches
 from portal.members.privacy.retention import rules as rules_retention
 from portal.models import (
     ContactNote,
+    EmailAddress,
     EnquiryState,
     FigureRequest,
     FigureValue,
@@ -178,6 +179,7 @@ def test_who_came_to_an_event_by_themselves_is_forgotten_after_it(app, admin, se
     )
     gone = make.guest(old, name="Anna Ås", email="anna@example.org", phone="12345678")
     stays = make.guest(young, name="Bo Berg")
+    gone.registration.note = stays.registration.note = "I come late."
     knows = make.guest(old, name="Cato Øy", person=make.Person())
     company = make.delegate(old, name="Dina Dal")
     make.UnconfirmedRegistration(ticket=old, email="anna@example.org", expires_at=ago(31))
@@ -189,6 +191,7 @@ def test_who_came_to_an_event_by_themselves_is_forgotten_after_it(app, admin, se
     assert done == {"guests": (1, 1), "event_links": (1, 1)}
     assert (gone.email, gone.phone) == (f"{gone.id.hex}@erased.invalid", "")
     assert [stays.name, knows.name, company.name] == ["Bo Berg", "Cato Øy", "Dina Dal"]
+    assert (gone.registration.note, stays.registration.note) == ("", "I come late.")
     assert how_many(session, UnconfirmedRegistration) == 0
     assert how_many(session, NameWord, NameWord.subject_id == gone.id) == 0
     assert how_many(session, OutgoingMail, OutgoingMail.recipient == "anna@example.org") == 0
@@ -240,6 +243,8 @@ def test_who_was_silent_for_two_years_is_asked_and_made_nameless_after_sixty_day
     back = make.Person(email="back@example.org", created_at=ago(1000))
     make.Person(email="lately@example.org", last_signed_in_at=ago(700))
     make.colleague(make.Organisation(), email="belongs@example.org", created_at=ago(1000))
+    home = {"address": "home@example.org", "domain": "example.org"}
+    session.add(EmailAddress(person=back, verified_at=ago(900), **home))
     session.commit()
     assert clear(app, admin, session, "dormant")["dormant"] == (2, 2)
     assert "Do you still need" in letters("silent@example.org")[-1].subject
@@ -252,6 +257,7 @@ def test_who_was_silent_for_two_years_is_asked_and_made_nameless_after_sixty_day
     session.rollback()
     assert session.get(Person, silent.id).email.endswith("@erased.invalid")
     assert session.get(Person, back.id).email == "back@example.org"
+    assert how_many(session, EmailAddress, EmailAddress.person_id == back.id) == 2
 
 
 @pytest.mark.both_databases
@@ -363,7 +369,7 @@ def test_a_report_whose_lines_name_no_records_loses_its_figures_with_the_first(
 def test_figures_and_lists_of_companies_go_after_ten_years_and_totals_stay(
     app, admin, session, make
 ):
-    old, young = (
+    _old, young = (
         make.FigureValue(
             request=make.FigureRequest(figures=[make.Figure()], as_of=ago(days).date())
         )
@@ -382,11 +388,11 @@ def test_figures_and_lists_of_companies_go_after_ten_years_and_totals_stay(
     ]  # fmt: skip
     session.add_all(reports)
     session.commit()
-    gone, stays = old.request_id, young.request_id
+    stays = young.request_id
     done = clear(app, admin, session, "figures", "report_lists")
     assert done == {"figures": (1, 1), "report_lists": (1, 1)}
     assert session.scalars(select(FigureRequest.id)).all() == [stays]
-    assert how_many(session, FigureValue, FigureValue.request_id == gone) == 0
+    assert session.scalars(select(FigureValue.request_id)).all() == [stays]
     assert [report.content["sections"][0] for report in reports] == [
         section | {"rows": [], "records": [], "numbers": [number | {"who": {"1": None}}]}, section,
     ]  # fmt: skip

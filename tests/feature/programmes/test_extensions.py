@@ -153,14 +153,17 @@ def test_who_begins_again_keeps_answers_and_files(browser, session, make, compan
     send_file(browser, first, pdf(), "better.pdf")
     browser.fill("programmes.withdraw", id=first.id)
 
+    rival = make.Application(call=call)
+    theirs = make.StoredFile(owner_type="application", owner_id=rival.id)
     browser.press("programmes.application", "Begin again", id=first.id)
-    second = session.scalar(select(Application).where(Application.id != first.id))
+    assert theirs.owner_id == rival.id
+    second = session.scalar(select(Application).where(Application.id.not_in([first.id, rival.id])))
     page = browser.get("programmes.send", id=second.id)
     assert "We make subtitles" in page.text
     assert "better.pdf" in page.text
     browser.fill("programmes.send", {"confirm": "y"}, id=second.id)
     browser.sign_in(make.staff("programmes"))
-    for file in session.scalars(select(StoredFile.id)).all():
+    for file in session.scalars(select(StoredFile.id).where(StoredFile.id != theirs.id)).all():
         browser.get("files.show", id=file)
 
 

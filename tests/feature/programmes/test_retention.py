@@ -249,3 +249,31 @@ def test_more_time_opens_no_draft_that_was_cleared(app, session, draft, team):
         **more,
     )
     assert draft.state is ApplicationState.LAPSED
+
+
+def test_an_application_that_is_not_due_keeps_every_word_when_another_is_cleared(
+    app, session, make, draft, team
+):
+    stage = make.CallStage()
+    kept = make.Application(call=stage.call, sent=True, state="accepted")
+    make.Answer(application_id=kept.id, key="short", value=SECRET)
+    make.ApplicationMessage(application=kept, author=team, text=SECRET)
+    sent = make.ApplicationRevision(
+        application_id=kept.id, form_version_id=make.questions(stage.call, "short").id,
+        submitted_by_id=team.id, answers={"short": SECRET},
+    )  # fmt: skip
+    review = make.Review(
+        reviewer=make.Reviewer(stage=stage), application=kept, revision=sent, note=SECRET
+    )
+    criterion = make.RubricCriterion(stage=stage)
+    make.ReviewScore(review_id=review.id, criterion_id=criterion.id, comment=SECRET)
+    given = {criterion.id.hex: {"value": 3, "comment": SECRET}}
+    session.add(SubmittedReview(review_id=review.id, submitted_at=days(-1), score=60, scores=given))
+    end(session, draft, ApplicationState.LAPSED)
+    assert clear(app) == 1
+    session.rollback()
+    for column in (
+        Answer.value, ApplicationMessage.text, ApplicationRevision.answers, Review.note,
+        ReviewScore.comment, SubmittedReview.scores,
+    ):  # fmt: skip
+        assert SECRET in str(session.scalars(select(column)).all()), column

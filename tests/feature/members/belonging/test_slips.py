@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from portal.models import EndReason, Membership, RenewalRun, TierPrice
+from portal.models import EndReason, Membership, RenewalLine, RenewalRun, TierPrice
 
 YEAR = ("2026-01-01", "2027-01-01")
 
@@ -75,3 +75,17 @@ def test_a_mistyped_year_does_not_cost_a_lapsed_member_its_number(office, member
     page = office.fill("members.start_membership", answers, slug=slug, expect=422)
     assert "lost its member number" in page.select_one("#from_on-error").text
     assert membership.ends_on is None
+
+
+def test_a_period_that_is_taken_back_leaves_the_price_of_the_others_in_the_run(
+    office, session, member, silver, work
+):
+    slug, _other = (member(YEAR).organisation.slug for _each in range(2))
+    set_price(office, silver, "130000", "2027-01-01")
+    ending = {"last_from": "2026-12-01", "last_until": "2026-12-31", "tier": ""}
+    office.fill("members.new_renewals", ending)
+    work()
+    office.press("members.renewal_run", "Renew 2 members", id=session.scalar(select(RenewalRun.id)))
+    work()
+    office.press("members.membership", "Take the last period back", slug=slug)
+    assert set(session.scalars(select(RenewalLine.price_ore))) == {None, 130_000_00}

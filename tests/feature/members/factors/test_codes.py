@@ -108,3 +108,13 @@ def test_codes_stand_in_for_a_factor_and_are_none_by_themselves(browser, holder,
     browser.send("members.remove_app")
     assert person.factor_since is None
     assert session.scalars(select(RecoveryCode)).all() == []
+
+
+def test_codes_work_on_when_somebody_else_takes_new_ones_and_gives_them_up(browser, sheet):
+    person, codes = sheet()
+    other, _codes = sheet()
+    browser.sign_in(other, now=NOON)
+    browser.send("members.remove_app")
+    browser.sign_out()
+    enter(browser, person)
+    browser.fill("members.second_step", {"code": codes[1]})

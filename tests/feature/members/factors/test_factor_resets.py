@@ -174,3 +174,12 @@ def test_the_command_settles_the_request_and_tells_of_no_two_who_agreed(
     assert "Two of us agreed" not in letters(person.email)[-1].text
     session.refresh(row)
     assert row.closed_at is not None
+
+
+def test_only_who_asked_loses_their_factors(administrators, asked, with_app, session):
+    first, second = administrators(2)
+    other = with_app().person
+    _person, row = asked()
+    first.fill("members.check_removal", HOW, id=row.id)
+    second.press("members.removal", "Take away all factors", id=row.id)
+    assert session.scalars(select(AuthenticatorApp.person_id)).all() == [other.id]

@@ -205,3 +205,19 @@ def test_a_comment_that_comes_while_the_decision_is_read_is_read_too(
     if comment:
         assert ("has changed since" in page.text, comment in page.text) == (True, True)
     assert decision.state == ("draft" if comment else "approved")
+
+
+def test_a_correction_is_put_before_no_reviewer_of_another_application(
+    browser, session, make, team, read, case
+):
+    application, page = case.application, session.scalars(select(Section.id)).one()
+    other = read("Beta Bygg", 50.0)[0]
+    other.state, other.submitted_at = ReviewState.ASSIGNED, None
+    browser.sign_in(team)
+    request = {"sections": [str(page)], "request": "More", "until": f"{days(3):%Y-%m-%dT12:00}"}
+    browser.fill("programmes.reopen", request, id=application.id)
+    browser.sign_in(make.colleague(application.organisation, "administrator"))
+    browser.fill("programmes.section", {"answer_short": "Anew"}, id=application.id, position=1)
+    browser.fill("programmes.send", {"confirm": "y"}, id=application.id)
+    assert case.review.revision.number == 2
+    assert other.revision.application_id == other.application_id

@@ -169,22 +169,26 @@ def test_a_stage_is_removed_with_its_times_once_its_reviewers_are_released(
 ):
     stage = make.CallStage()
     reviewer = make.Reviewer(stage=stage, trades=[make.Tag()])
-    session.add(InterviewTime(stage=stage, starts_at=days(3), minutes=30))
+    other = make.CallStage()
+    for each in (stage, other):
+        session.add(InterviewTime(stage=each, starts_at=days(3), minutes=30))
     page = browser.send("programmes.remove_stage", id=stage.id, expect=409)
     assert "Release them first" in page.text
     browser.send("programmes.release_reviewer", id=reviewer.id)
     browser.send("programmes.remove_stage", id=stage.id)
-    assert session.scalars(select(CallStage.id)).all() == []
+    assert session.scalars(select(CallStage.id)).all() == [other.id]
+    assert session.scalars(select(InterviewTime.stage_id)).all() == [other.id]
 
 
 @pytest.mark.both_databases
 def test_a_criterion_is_removed_though_a_review_was_begun(browser, session, make, signed_in, read):
     review = read("Alfa", 50.0)[0]
     review.state, review.submitted_at = ReviewState.ASSIGNED, None
-    scored = make.RubricCriterion(stage=read.stage)
-    review.scores.append(ReviewScore(criterion=scored, value=3))
+    scored, stays = (make.RubricCriterion(stage=read.stage) for _each in range(2))
+    review.scores.extend(ReviewScore(criterion=each, value=3) for each in (scored, stays))
     browser.send("programmes.remove_scored", id=scored.id)
-    assert session.scalars(select(RubricCriterion.id)).all() == []
+    assert session.scalars(select(RubricCriterion.id)).all() == [stays.id]
+    assert session.scalars(select(ReviewScore.criterion_id)).all() == [stays.id]
 
 
 def test_letters_promise_the_day_of_the_stage(browser, session, make, signed_in, company, founder):

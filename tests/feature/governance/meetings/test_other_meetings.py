@@ -1,0 +1,53 @@
+"""What is done with one meeting leaves the answers and the minutes of all others as they are."""
+
+from sqlalchemy import select
+
+from portal.models import BodyMeetingState, MeetingAttendance, MemberAttendance, Presence
+from tests.factories.base import days
+from tests.feature.governance.meetings.test_convocation import facts
+
+
+def test_a_meeting_that_moves_forgets_only_its_own_answers(browser, session, make, meeting, kari):
+    meeting.state, meeting.called_at = BodyMeetingState.CALLED, days(-1)
+    seated, member = make.MeetingAttendance().id, make.MemberAttendance().id
+    browser.sign_in(kari)
+    browser.fill("governance.edit_meeting", facts(days(12)), id=meeting.id)
+    assert session.scalars(select(MeetingAttendance.id)).all() == [seated]
+    assert session.scalars(select(MemberAttendance.id)).all() == [member]
+
+
+def test_who_has_left_was_still_at_earlier_meetings(browser, session, make, meeting, kari, elect):
+    meeting.state, meeting.called_at = BodyMeetingState.CALLED, days(-1)
+    left = elect("Ola Vik", ends_at=days(-20))
+    earlier = make.BodyMeeting(body=meeting.body, state="held", starts_at=days(-40))
+    was_there = make.MeetingAttendance(meeting=earlier, seat=left).id
+    browser.sign_in(kari)
+    browser.fill("governance.edit_meeting", {"place": "Bergen"}, id=meeting.id)
+    assert session.scalars(select(MeetingAttendance.id)).all() == [was_there]
+
+
+def test_a_day_that_is_put_right_changes_nothing_of_who_was_at_another_meeting(
+    browser, session, make, board, kari
+):
+    elsewhere = make.MeetingAttendance().id
+    entered = make.BodyMeeting(
+        body=board, state="held", starts_at=days(-9), called_at=None, called_elsewhere="By phone."
+    )
+    browser.sign_in(kari)
+    browser.fill("governance.edit_meeting", facts(days(-8)), id=entered.id)
+    assert entered.starts_at.date() == days(-8).date()
+    assert session.scalars(select(MeetingAttendance.id)).all() == [elsewhere]
+
+
+def test_minutes_that_are_sent_leave_what_members_approved_of_other_minutes(
+    browser, make, past_meeting, kari
+):
+    approved = {
+        "approved_number": 1, "approved_name": "Nordlys", "approved_name_key": "nordlys",
+        "approved_votes": 3, "correction": "We were two.",
+    }  # fmt: skip
+    member = make.MemberAttendance(presence=Presence.PRESENT, **approved)
+    past_meeting.items[0].minutes_text = "All agreed."
+    browser.sign_in(kari)
+    browser.press("governance.meeting", "Send the minutes", id=past_meeting.id)
+    assert {name: getattr(member, name) for name in approved} == approved
