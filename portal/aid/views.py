@@ -157,7 +157,7 @@ def enter(
 ) -> None:
     """Put the answers of a form into the ledger."""
     day: date = form.granted_on.data
-    currency = form.currency.data if form.amount.data else EURO  # nothing needs no rate
+    currency = form.currency.data if form.amount.data else EURO  # 0 needs no rate of exchange
     try:
         value = AidValue.of(form.amount.data, currency, on=day, typed_rate=form.rate.euro)
     except Refused:

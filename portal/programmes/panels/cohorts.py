@@ -49,7 +49,7 @@ def init_app() -> None:
 
 
 def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
-    """Return what has closed, is missed, owed and silent in the cohorts that this person runs."""
+    """Return what has closed, is missed, owed and silent at the companies on somebody's desk."""
     if not policy.runs_programmes(actor):
         return []
     return [cause_line(cause) for cause in causes_of_manager(CAUSES, actor=actor, now=now)]

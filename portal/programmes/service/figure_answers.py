@@ -28,12 +28,7 @@ from portal.platform.versions import require_version
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.mails import figures as letters
 from portal.programmes.queries import figure_requests as queries
-from portal.programmes.rules.figure_times import (
-    OVER,
-    SILENT_AFTER,
-    STILL_ASKED,
-    without_consent,
-)
+from portal.programmes.rules.figure_times import OVER, SILENT_AFTER, STILL_ASKED, without_consent
 from portal.programmes.service.figure_requests import (
     ask_again,
     extend_deadline,

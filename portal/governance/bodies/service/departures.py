@@ -10,11 +10,7 @@ from sqlalchemy.orm import joinedload
 from portal.extensions import db
 from portal.governance.bodies import mails
 from portal.governance.bodies.queries import seats as queries
-from portal.governance.bodies.service.successions import (
-    LEFT,
-    ask_who_follows,
-    successor_of,
-)
+from portal.governance.bodies.service.successions import LEFT, ask_who_follows, successor_of
 from portal.governance.bodies.workflow import SEAT_REQUEST
 from portal.models import (
     PORTAL,
