@@ -11,7 +11,7 @@ from portal.aid import jobs
 from portal.aid.pasted_lines import read_lines
 from portal.aid.queries import groups
 from portal.aid.service import undertakings
-from portal.models import AidEntry, AidKind, CompanyGroupLink, ControlLink
+from portal.models import AidEntry, AidKind, CompanyGroupLink, ControlLink, Reminder
 from portal.platform.database import transaction
 
 LIST = """Company\tDay\tSum\tCurrency\tFrom\tFor
@@ -340,3 +340,12 @@ def test_the_lines_whose_texts_were_shortened_are_named(browser, session, compan
     assert "grants are entered" not in said
     entries = session.scalars(select(AidEntry).order_by(AidEntry.granted_on)).all()
     assert [(len(e.grantor), len(e.purpose)) for e in entries] == [(200, 200), (0, 200), (200, 4)]
+
+
+def test_reading_the_register_of_groups_lets_nobody_be_reminded_twice(app, session, make):
+    draft = make.Application()
+    session.add(Reminder(subject_id=draft.id, rule="deadline-week", sent_at=datetime.now(UTC)))
+    session.commit()
+    with app.app_context():
+        jobs.propose_links()
+    assert session.scalars(select(Reminder.subject_id)).all() == [draft.id]

@@ -3,8 +3,10 @@
 from datetime import timedelta
 
 import pytest
+from sqlalchemy import select
 
 from portal.core import clock
+from portal.models import UnconfirmedRegistration
 
 
 @pytest.fixture(autouse=True)
@@ -81,3 +83,13 @@ def test_writing_to_delegates_is_offered_once_somebody_has_a_place(browser, make
     assert "Write to" not in browser.get("events.delegates", slug="fair").main.text
     make.delegate(ticket)
     assert "Write to those who have a place" in browser.get("events.delegates", slug="fair").text
+
+
+def test_who_has_a_link_to_one_ticket_keeps_it_when_another_is_removed(
+    browser, session, make, ticket
+):
+    dropped = make.ticket(ticket.event)
+    make.UnconfirmedRegistration(ticket=dropped)
+    kept = make.UnconfirmedRegistration(ticket=ticket).id
+    browser.send("events.remove_ticket", id=dropped.id)
+    assert session.scalars(select(UnconfirmedRegistration.id)).all() == [kept]

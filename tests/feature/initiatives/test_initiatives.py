@@ -55,6 +55,8 @@ def test_a_draft_begun_by_mistake_is_thrown_away_with_all_that_it_has(browser, m
     told = make.InitiativePerson(initiative=draft).person.email
     make.CatalogueItem(initiative=draft)
     kept = make.InitiativePartner()
+    theirs = {"initiative_id": kept.initiative.id, "event_id": make.Event().id}
+    session.execute(initiative_event.insert().values(theirs))
     browser.sign_in(make.staff("programmes"))
     story = {"articles": str(make.story().id)}
     browser.fill("initiatives.stories", story, slug=draft.slug)
@@ -66,6 +68,7 @@ def test_a_draft_begun_by_mistake_is_thrown_away_with_all_that_it_has(browser, m
     browser.press("initiatives.manage", "Throw the draft away", slug=draft.slug)
     assert session.scalars(select(Initiative)).all() == [kept.initiative]
     assert session.scalars(select(InitiativePartner)).all() == [kept]
+    assert session.scalars(select(initiative_event.c.initiative_id)).all() == [kept.initiative.id]
     assert session.scalars(select(OutgoingMail.recipient)).all() == [told]
     page = browser.get("initiatives.manage", slug=kept.initiative.slug)
     assert "Throw the draft away" not in page.text
@@ -363,13 +366,15 @@ def test_news_that_a_lead_may_not_read_stays_when_they_choose_others(browser, ma
     assert len(browser.get("initiatives.initiative", slug=slug).select("a[href^='/news/']")) == 2
 
 
-def test_an_event_of_it_that_is_a_draft_again_can_be_thrown_away(browser, make, lead):
-    event = make.Event()
+def test_an_event_of_it_that_is_a_draft_again_can_be_thrown_away(browser, session, make, lead):
+    event, stays = make.Event(), make.Event()
     browser.sign_in(lead.person)
-    browser.fill("initiatives.stories", {"events": str(event.id)}, slug=lead.initiative.slug)
+    both = {"events": [str(event.id), str(stays.id)]}
+    browser.fill("initiatives.stories", both, slug=lead.initiative.slug)
     event.state = "draft"
     browser.sign_in(make.staff("events"))
     browser.send("events.discard_event", slug=event.slug)
+    assert session.scalars(select(initiative_event.c.event_id)).all() == [stays.id]
 
 
 def test_who_is_blocked_gets_no_letter_when_their_role_ends(browser, make, session):

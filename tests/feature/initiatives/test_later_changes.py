@@ -28,10 +28,12 @@ def test_more_aid_than_the_company_read_of_is_taken_first(
     browser, make, session, member, item, expert, worth, state
 ):
     ask(browser, make, member, item)
+    request, other = only(session), make.HelpRequest(declared=True)
     browser.sign_in(expert.person, now=NOW)
     browser.fill("initiatives.edit_item", {"worth_ore": worth}, id=item.id)
-    answer(browser, only(session), expert.person)
-    assert only(session).state is HelpState(state)
+    answer(browser, request, expert.person)
+    assert other.declared
+    assert request.state is HelpState(state)
     assert (session.scalar(select(AidEntry)) is None) == (state == "offered")
 
 

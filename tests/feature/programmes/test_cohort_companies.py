@@ -333,3 +333,17 @@ def test_an_hour_that_one_side_alone_confirmed_is_not_used(browser, make, team, 
     )  # fmt: skip
     browser.sign_in(team)
     assert "0 of 1" in row_of(browser.get("programmes.cohort", id=cohort.id), "Nordlys")
+
+
+def test_who_leaves_a_company_frees_only_their_own_tasks_in_it(browser, make):
+    company = make.Organisation()
+    leaver, stays = make.Affiliation(organisation=company), make.colleague(company)
+    here = make.Participation(organisation=company, responsible_id=leaver.person.id)
+    of_colleague = make.Participation(organisation=company, responsible_id=stays.id)
+    elsewhere = make.Participation(responsible_id=leaver.person.id)
+    milestone = make.Milestone(participation=here, owner_id=stays.id)
+    browser.sign_in(stays)
+    browser.fill("members.end_affiliation", slug=company.slug, id=leaver.id)
+    assert here.responsible_id is None
+    assert (of_colleague.responsible_id, milestone.owner_id) == (stays.id, stays.id)
+    assert elsewhere.responsible_id == leaver.person.id

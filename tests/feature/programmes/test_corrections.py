@@ -14,6 +14,7 @@ from portal.models import (
     FormState,
     FormVersion,
     OutgoingMail,
+    Reminder,
     StoredFile,
 )
 from portal.programmes import jobs
@@ -355,3 +356,14 @@ def test_an_unsent_correction_is_reminded_of_a_later_deadline(
     terms = {"closes_at": f"{later:%Y-%m-%dT%H:%M}", "contact_id": str(team.id)}
     browser.fill("programmes.edit_call", terms, id=call.id)
     assert len(worker_comes(call.closes_at - timedelta(hours=20))) == 1
+
+
+def test_a_correction_that_is_sent_lets_no_other_company_be_reminded_twice(
+    browser, session, make, sent
+):
+    other = make.Application(call=sent.call, sent=True)
+    for each in (sent, other):
+        session.add(Reminder(subject_id=each.id, rule="correction", sent_at=days(0)))
+    correct(browser, sent, short="We make cocoa")
+    browser.fill("programmes.send", {"confirm": "y"}, id=sent.id)
+    assert session.scalars(select(Reminder.subject_id)).all() == [other.id]

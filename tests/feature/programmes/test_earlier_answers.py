@@ -71,7 +71,7 @@ def test_the_newest_answer_that_was_sent_is_filled_in_and_says_so(
 
 
 def test_the_mark_goes_when_the_page_is_saved_or_the_answer_is_another(
-    browser, session, call, founder
+    browser, session, make, call, founder
 ):
     id = begin(browser, call, founder)
     browser.send(
@@ -80,8 +80,9 @@ def test_the_mark_goes_when_the_page_is_saved_or_the_answer_is_another(
     assert MARK not in browser.get("programmes.section", id=id, position=1).text
     answer = session.scalar(select(Answer))
     answer.source = "application"
+    theirs = make.Answer(application_id=make.Application(call=call).id, source="application")
     browser.fill("programmes.section", id=id, position=1)
-    assert session.scalar(select(Answer.source)) is None
+    assert (answer.source, theirs.source) == (None, "application")
     assert drafted(session, id)["short"] == "We dub."
 
 

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
-from portal.models import BodyMeetingState, BodySeat, FollowUp, WrittenProcedure
+from portal.models import BodyMeetingState, BodySeat, FollowUp, MeetingAttendance, WrittenProcedure
 from tests.factories.base import days
 from tests.factories.members import today
 from tests.feature.governance.meetings.test_convocation import facts
@@ -69,11 +69,16 @@ def test_who_left_before_a_meeting_is_not_in_its_minutes(browser, session, at, m
 
 
 def test_a_released_deputy_is_not_taken_to_have_come(
-    browser, session, at, meeting, kari, per, elect
+    browser, session, make, at, meeting, kari, per, elect
 ):
     seat = session.scalar(select(BodySeat).filter_by(person=per))
     deputy = elect("Dag Vara", deputy_of_id=seat.id).person
+    elsewhere = make.MeetingAttendance(seat__person=deputy, presence="coming").meeting_id
+    say(browser, meeting, (kari, "I am coming"))
     say(browser, meeting, (per, "I cannot come"), (deputy, "I am coming"), (per, "I am coming"))
+    rows = session.scalars(select(MeetingAttendance))
+    answers = {(row.meeting_id, row.seat.person) for row in rows}
+    assert answers == {(meeting.id, kari), (meeting.id, per), (elsewhere, deputy)}
     assert "Dag Vara" not in hold(browser, at, meeting, kari)
 
 

@@ -2,9 +2,15 @@
 
 from sqlalchemy import select
 
-from portal.models import BodyMeetingState, MeetingAttendance, MemberAttendance, Presence
+from portal.models import (
+    BodyMeetingState,
+    MeetingAttendance,
+    MemberAttendance,
+    Presence,
+)
 from tests.factories.base import days
 from tests.feature.governance.meetings.test_convocation import facts
+from tests.feature.governance.meetings.test_minutes import set_quorum
 
 
 def test_a_meeting_that_moves_forgets_only_its_own_answers(browser, session, make, meeting, kari):
@@ -51,3 +57,20 @@ def test_minutes_that_are_sent_leave_what_members_approved_of_other_minutes(
     browser.sign_in(kari)
     browser.press("governance.meeting", "Send the minutes", id=past_meeting.id)
     assert {name: getattr(member, name) for name in approved} == approved
+
+
+def test_a_new_quorum_is_nothing_to_the_meetings_and_proposals_of_another_body(
+    browser, make, board
+):
+    held, proposal = make.BodyMeeting(state="held", starts_at=days(-1)), make.WrittenProcedure()
+    set_quorum(browser, make, "100")
+    assert board.quorum_percent == 100
+    assert (held.former_quorum_percent, proposal.former_quorum_percent) == (None, None)
+
+
+def test_a_corrected_quorum_leaves_another_body_the_quorum_of_the_day(browser, make, board):
+    held = make.BodyMeeting(state="held", starts_at=days(-1), former_quorum_percent=60)
+    proposal = make.WrittenProcedure(former_quorum_percent=60)
+    set_quorum(browser, make, "100", corrects_quorum="y")
+    assert board.quorum_percent == 100
+    assert (held.former_quorum_percent, proposal.former_quorum_percent) == (60, 60)

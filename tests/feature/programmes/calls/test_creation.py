@@ -145,13 +145,14 @@ def test_next_years_call_takes_over_the_text_and_the_agreement_also_of_another_p
     assert (latest.text_en, latest.support) == ("We help you.", [HOURS])
 
 
-def test_a_cohort_never_has_fewer_places_than_are_held(browser, session, cohort):
-    cohort.held = 5
+def test_a_cohort_never_has_fewer_places_than_are_held(browser, session, make, cohort):
+    cohort.held, other = 5, make.Cohort(capacity=12)
     page = browser.fill("programmes.edit_cohort", {"capacity": "4"}, id=cohort.id, expect=422)
     assert "More places are held than that." in page.select_one("#capacity-error").text
     assert cohort.capacity == 8
     browser.fill("programmes.edit_cohort", {"capacity": "5", "name_en": "Autumn"}, id=cohort.id)
     assert (cohort.capacity, cohort.name_en) == (5, "Autumn")
+    assert other.capacity == 12
 
 
 def test_a_cohort_ends_after_it_starts(browser, cohort):

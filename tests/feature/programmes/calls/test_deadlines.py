@@ -5,7 +5,8 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import select
 
-from portal.models import OutgoingMail
+from portal.core import clock
+from portal.models import OutgoingMail, Reminder
 from portal.programmes import jobs
 from tests.feature.programmes.records import mails
 
@@ -68,7 +69,7 @@ def test_nobody_waits_for_a_call_that_is_not_public(browser, session, draft):
     assert mails(session) == []
 
 
-def test_people_are_reminded_of_the_new_deadline_too(app, browser, session, draft, begun, at):
+def test_people_are_reminded_of_the_new_deadline_too(app, browser, session, make, draft, begun, at):
     def reminded():
         session.commit()
         with app.app_context():
@@ -77,7 +78,10 @@ def test_people_are_reminded_of_the_new_deadline_too(app, browser, session, draf
 
     at(datetime(2026, 4, 9, 12, tzinfo=UTC))
     assert len(reminded()) == 1
+    other = make.Application(call=make.Call())
+    session.add(Reminder(subject_id=other.id, rule="deadline-day", sent_at=clock.now()))
     browser.fill("programmes.edit_call", LATER, id=draft.id)
+    assert other.id in session.scalars(select(Reminder.subject_id))
     assert len(reminded()) == 1, "five days are left, and they heard of the deadline just now"
     at(datetime(2026, 4, 13, 14, tzinfo=UTC))
     assert len(reminded()) == 2

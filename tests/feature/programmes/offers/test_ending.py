@@ -21,8 +21,9 @@ from tests.feature.programmes.records import actions, adds_up, mails
 
 
 def test_an_offer_that_nobody_answered_ends_by_itself_once(
-    app, browser, session, call, offer, application, founder, at
+    app, browser, session, make, call, offer, application, founder, at
 ):
+    other = make.Cohort(held=2)
     session.commit()
     at(ENDS + GRACE_PERIOD - timedelta(seconds=1))  # an answer may still wait for a lock
     with app.app_context():
@@ -37,7 +38,7 @@ def test_an_offer_that_nobody_answered_ends_by_itself_once(
     session.commit()
     assert (offer.state, application.state.value) == (OfferState.LAPSED, "offer_lapsed")
     assert offer.answered_at == ENDS + GRACE_PERIOD
-    assert session.scalar(select(Cohort.held)) == 0
+    assert (call.cohort.held, other.held) == (0, 2)
     assert actions(session) == ["application.offer_lapsed"]
     assert session.scalars(select(AuditEvent.actor_id)).all() == [None]
     assert mails(session) == [

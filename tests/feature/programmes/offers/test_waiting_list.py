@@ -6,7 +6,6 @@ from sqlalchemy import select
 from portal.models import (
     ApplicationState,
     AuditEvent,
-    Cohort,
     Offer,
     Outcome,
     OutgoingMail,
@@ -32,6 +31,7 @@ def test_a_free_place_is_offered_to_the_next_when_staff_say_so(
     browser, session, make, call, agreement, team
 ):
     first, second = waiting(make, call, "Aurora", 1), waiting(make, call, "Brim", 2)
+    other = make.Cohort()
     browser.sign_in(team)
     page = browser.get("programmes.cohort", id=call.cohort_id)
     assert [row.text for row in page.select("#waiting + .panel li div > a")] == [
@@ -44,7 +44,7 @@ def test_a_free_place_is_offered_to_the_next_when_staff_say_so(
     assert (first.state, first.waiting_rank) == (ApplicationState.OFFERED, None)
     assert (second.state, second.waiting_rank) == (ApplicationState.WAITLISTED, 2)
     assert session.scalar(select(Offer.application_id)) == first.id
-    assert session.scalar(select(Cohort.held)) == 1
+    assert (call.cohort.held, other.held) == (1, 0)
     assert adds_up(browser)
     assert actions(session) == ["application.offered"]
     assert mails(session) == [
@@ -138,6 +138,7 @@ def test_who_was_taken_in_by_mistake_waits_again_where_it_waited(
     browser, session, make, call, agreement, team, taken_in
 ):
     colleague = make.staff("programmes")
+    elsewhere = waiting(make, make.Call(), "Hav", 2)
     for name, rank in (("Elv", 2), ("Foss", 1), ("Gry", None)):
         sent = make.Application(
             call=call, organisation=make.Organisation(display_name=name), sent=True,
@@ -148,13 +149,14 @@ def test_who_was_taken_in_by_mistake_waits_again_where_it_waited(
         )
         browser.send("programmes.publish_decision", id=decision.id)
     assert listed(browser, call) == ["Foss", "Aurora", "Elv", "Dis", "Gry"]
+    assert elsewhere.waiting_rank == 2
     page = browser.get("programmes.leave_cohort", id=taken_in.id)
     assert page.main.find("a", string="It was taken in by mistake")
     browser.fill("programmes.end_participation", AGAIN, id=taken_in.id)
     browser.send("programmes.end_participation", AGAIN, id=taken_in.id, expect=409)
     assert listed(browser, call) == ["Foss", "Aurora", "Brim", "Elv", "Dis", "Brim", "Gry"]
     assert taken_in.state is ParticipationState.TERMINATED
-    assert session.scalar(select(Cohort.held)) == 0
+    assert call.cohort.held == 0
     assert adds_up(browser)
     subject = "You are on the waiting list for “Spring cohort” again"
     assert mails(session)[-1] == ("brim@example.org", subject)
