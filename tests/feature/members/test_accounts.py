@@ -227,9 +227,11 @@ def test_an_old_link_has_a_new_one_sent_and_tells_nobody_whose_it_was(
 
 def test_only_the_newest_letter_works(browser, holder, reset_address):
     holder(email="known@example.org")
+    of_another = reset_address(holder().email)
     first, second = reset_address("known@example.org"), reset_address("known@example.org")
     browser.open("GET", first, expect=409)
     browser.open("GET", second)
+    browser.open("GET", of_another)
 
 
 def test_a_made_up_link_is_explained(browser, subtests):

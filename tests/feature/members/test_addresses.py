@@ -7,6 +7,7 @@ from sqlalchemy import func, select
 
 from portal.core import clock
 from portal.models import AddressClaim, AuditEvent, EmailAddress, LoginSession, Person
+from portal.platform import jobs
 from tests.feature.governance.merges import merge_people
 from tests.feature.members.conftest import PASSWORD, path_in
 from tests.feature.members.test_accounts import NEW
@@ -101,11 +102,27 @@ def test_a_letter_is_good_for_three_days_and_only_the_newest_works(
     assert set(addresses_of(session, kari)) == {FIRST}
 
 
-def test_the_first_address_is_another_one_and_the_old_one_is_told(
-    browser, session, kari, second, letters
+def test_an_address_that_waits_for_its_proof_is_forgotten_only_when_its_time_is_up(
+    app, browser, session, kari
 ):
     browser.sign_in(kari)
+    for address in (SECOND, "late@firma.example"):
+        browser.fill("members.add_address", {"email": address})
+    late = session.scalar(select(AddressClaim).filter_by(address="late@firma.example"))
+    late.expires_at = clock.now()
+    session.commit()
+    with app.app_context():
+        jobs.REGISTRY["members.forget_claims"]()
+    assert session.scalars(select(AddressClaim.address)).all() == [SECOND]
+
+
+def test_the_first_address_is_another_one_and_the_old_one_is_told(
+    browser, session, make, kari, second, letters
+):
+    other = make.Person()
+    browser.sign_in(kari)
     browser.press("members.addresses", "Reach me here")
+    assert addresses_of(session, other)[other.email].is_primary
     found = addresses_of(session, kari)
     assert [row.is_primary for row in (found[FIRST], found[SECOND])] == [False, True]
     session.refresh(kari)

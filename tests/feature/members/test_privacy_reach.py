@@ -8,20 +8,27 @@ from sqlalchemy import select
 from portal.core import clock
 from portal.events.service.place_owners import claim_places
 from portal.extensions import db
+from portal.members.audit_actions import MemberAction
 from portal.members.privacy.retention import batches
 from portal.members.privacy.retention.rules import BY_KEY
 from portal.models import (
     Affiliation,
     AuditEvent,
+    Delegate,
     EmailAddress,
     FormerDelegate,
     Initiative,
     InitiativeState,
+    Job,
     MergeRecord,
     OfficePost,
+    OutgoingMail,
     Person,
 )
+from portal.platform import audit, jobs
+from portal.platform.auth import actor_of
 from portal.platform.database import transaction
+from portal.platform.names import are_called
 from tests.factories.base import days
 from tests.support.erasure import erase
 
@@ -135,3 +142,49 @@ def test_nor_does_an_account_that_was_merged_into_an_unused_one(make, clear_unus
     clear_unused()
     assert unused.pseudonymised_at
     assert note.text
+
+
+def test_the_others_at_an_event_are_still_found_by_their_names(app, session, make):
+    person, ticket = make.Person(), make.ticket(make.Event(past=True), 9)
+    make.delegate(ticket, person=person, name="Mina Berg")
+    other = make.delegate(ticket, name="Ola Berg")
+    erase(app, session, person)
+    with app.app_context():
+        called = are_called("berg", Delegate.id, found_in=other.event_id.hex)
+        assert db.session.scalars(select(Delegate.id).where(called)).all() == [other.id]
+
+
+def test_the_audit_keeps_the_names_of_others_and_the_reasons_about_them(app, session, make):
+    people = [make.Person(name=name) for name in ("Ada Acts", "Bo Berg", "Cato Dal")]
+    session.commit()
+    with app.app_context(), transaction():
+        ada, bo, cato = (db.session.get_one(Person, each.id) for each in people)
+        now, about = clock.now(), audit.About(note="Sent spam.")
+        for who, whom in ((ada, bo), (bo, cato)):
+            actor = actor_of(who, now=now)
+            audit.record(MemberAction.BLOCKED, whom, actor=actor, now=now, about=about)
+    erase(app, session, people[1])
+    lines = select(AuditEvent.actor_name, AuditEvent.note).order_by(AuditEvent.seq)
+    assert session.execute(lines).all() == [("Ada Acts", ""), ("", "Sent spam.")]
+
+
+def test_work_that_mentions_them_is_deleted_only_where_it_is_over(app, session, make):
+    person = make.Person(name="Mina Berg")
+    work = {"arguments": {"text": "Mina Berg"}, "run_at": days(-1)}
+    session.add_all([Job(name="over", done_at=days(-1), **work), Job(name="waits", **work)])
+    erase(app, session, person)
+    left = select(Job.name).where(Job.name.in_(["over", "waits"]))
+    assert session.scalars(left).all() == ["waits"]
+
+
+def test_the_last_letter_is_deleted_and_those_to_others_stay(app, session, make):
+    gone, other = make.Person(), make.Person()
+    erase(app, session, gone)
+    words = {"subject": "Hello", "text": "", "html": "", "language": "en"}
+    session.add(OutgoingMail(message_id="1@x", person_id=other.id, recipient=other.email, **words))
+    for letter in session.scalars(select(OutgoingMail)):
+        letter.state, letter.sent_at = "sent", clock.now()
+    session.commit()
+    with app.app_context():
+        jobs.REGISTRY["members.forget_farewells"]()
+    assert session.scalars(select(OutgoingMail.person_id)).all() == [other.id]

@@ -183,18 +183,25 @@ def test_who_came_to_an_event_by_themselves_is_forgotten_after_it(app, admin, se
     knows = make.guest(old, name="Cato Øy", person=make.Person())
     company = make.delegate(old, name="Dina Dal")
     make.UnconfirmedRegistration(ticket=old, email="anna@example.org", expires_at=ago(31))
-    letter = {"message_id": "1@x", "recipient": "anna@example.org", "subject": "Hello"}
+    waits = make.UnconfirmedRegistration(ticket=young)
+    letters = {
+        "to her": {"recipient": gone.email},
+        "to another": {"recipient": stays.email},
+        "to who had the address before": {"recipient": gone.email, "person_id": knows.person_id},
+    }
     words = {"text": "", "html": "", "language": "en", "state": MailState.SENT, "sent_at": ago(90)}
-    session.add(OutgoingMail(**letter, **words))
+    for subject, to in letters.items():
+        session.add(OutgoingMail(message_id=subject, subject=subject, **to, **words))
     session.commit()
     done = clear(app, admin, session, "guests", "event_links")
     assert done == {"guests": (1, 1), "event_links": (1, 1)}
     assert (gone.email, gone.phone) == (f"{gone.id.hex}@erased.invalid", "")
     assert [stays.name, knows.name, company.name] == ["Bo Berg", "Cato Øy", "Dina Dal"]
     assert (gone.registration.note, stays.registration.note) == ("", "I come late.")
-    assert how_many(session, UnconfirmedRegistration) == 0
+    assert only(session, UnconfirmedRegistration) == waits
     assert how_many(session, NameWord, NameWord.subject_id == gone.id) == 0
-    assert how_many(session, OutgoingMail, OutgoingMail.recipient == "anna@example.org") == 0
+    assert how_many(session, NameWord, NameWord.subject_id == stays.id) > 0
+    assert set(session.scalars(select(OutgoingMail.subject))) == set(letters) - {"to her"}
     assert clear(app, admin, session, "guests")["guests"] == (0, 0)
 
 
@@ -258,6 +265,14 @@ def test_who_was_silent_for_two_years_is_asked_and_made_nameless_after_sixty_day
     assert session.get(Person, silent.id).email.endswith("@erased.invalid")
     assert session.get(Person, back.id).email == "back@example.org"
     assert how_many(session, EmailAddress, EmailAddress.person_id == back.id) == 2
+
+
+def test_who_was_asked_is_not_asked_again_because_somebody_else_is(app, session, make):
+    for _each in range(3):
+        make.Person(created_at=ago(1000))
+        session.commit()
+        with app.app_context(), transaction():
+            assert batches.clear_batch(rules_retention.BY_KEY["dormant"], now=clock.now()) == 1
 
 
 @pytest.mark.both_databases

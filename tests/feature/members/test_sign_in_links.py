@@ -72,6 +72,17 @@ def test_a_link_works_once(browser, session, kari, letters, work):
     assert sessions_of(session) == 1
 
 
+def test_a_link_still_works_when_somebody_else_has_used_theirs(
+    browser, another_browser, kari, holder, letters, work
+):
+    other = holder(last_signed_in_at=clock.now())
+    ask(browser, work)
+    ask(another_browser, work, other.email)
+    press(another_browser, path_in(letters(other.email)[0], "/sign-in/link/"))
+    press(browser, path_in(letters(EMAIL)[0], "/sign-in/link/"))
+    assert browser.response.location == "/desk"
+
+
 def test_a_link_works_only_where_it_was_asked_for(
     browser, another_browser, session, kari, letters, work
 ):
@@ -156,12 +167,14 @@ def test_only_hashes_are_kept(app, browser, session, kari, letters):
     assert letters(EMAIL)[0].text == ""
 
 
-def test_what_is_over_is_forgotten(app, browser, session, kari, work):
+def test_what_is_over_is_forgotten(app, browser, session, kari, letters, work):
     ask(browser, work)
     row = session.scalar(select(SignInLink))
     row.expires_at = clock.now() - timedelta(minutes=1)
     session.commit()
+    ask(browser, work)
     with app.app_context():
         jobs.REGISTRY["members.forget_ways_in"]()
     session.rollback()
-    assert session.scalar(select(func.count()).select_from(SignInLink)) == 0
+    assert session.scalar(select(func.count()).select_from(SignInLink)) == 1
+    press(browser, path_in(letters(EMAIL)[-1], "/sign-in/link/"))
