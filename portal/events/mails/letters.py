@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from portal.core import clock
 from portal.core.wording import N_, Bilingual, InZone, Money, Sentence
 from portal.events.presentation.calendars import delegate_entry
-from portal.events.queries.delegates import is_blocked, is_given_up
+from portal.events.queries.delegates import current_address, is_blocked, is_given_up
 from portal.events.queries.events import contact_of
 from portal.events.rules import link_purpose, offers_end, purpose_of
 from portal.models import (
@@ -92,7 +92,7 @@ def about(delegate: Delegate, **more: object) -> dict[str, object]:
 def reader(delegate: Delegate) -> mail.Recipient:
     """Return whom a letter to a delegate goes to, whether we know them or not."""
     if person := delegate.person:
-        return mail.to(person)
+        return {**mail.to(person), "address": current_address(delegate)}
     return {
         "address": delegate.email,
         "name": delegate.name,

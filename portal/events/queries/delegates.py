@@ -32,6 +32,7 @@ from portal.models import (
 )
 from portal.models.base import is_one_of
 from portal.platform import tokens
+from portal.platform.mail import is_unreachable
 from portal.platform.names import are_called
 from portal.platform.paging import Order, PageOfRows, page, select_count
 
@@ -200,11 +201,12 @@ def is_blocked(delegate: Delegate) -> bool:
 
 
 def current_address(delegate: Delegate) -> str:
-    """Return the address of a place, unless its holder has taken that from their account since."""
+    """Return the address of a place, unless its holder has dropped it or letters come back."""
     person, address = delegate.person, delegate.email
-    if person is None or address == person.email or owners_of([address]).get(address) is person:
+    if person is None or address == person.email:
         return address
-    return person.email
+    is_theirs = owners_of([address]).get(address) is person
+    return address if is_theirs and not is_unreachable(address) else person.email
 
 
 def is_given_up(delegate: Delegate) -> bool:

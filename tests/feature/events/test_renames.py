@@ -5,6 +5,7 @@ from sqlalchemy import select
 
 from portal.core import clock
 from portal.models import EmailAddress, OutgoingMail
+from portal.models.members.addresses import Delivery
 from tests.factories.base import days
 from tests.support.erasure import erase
 
@@ -43,11 +44,13 @@ def test_a_company_has_its_new_name_at_events_to_come(browser, make, aurora, pla
     assert (place.organisation_key, past.organisation_name) == ("zenit", "Aurora")
 
 
-def test_letters_go_where_the_holder_of_a_place_is_reached_now(
+def test_letters_go_to_the_first_address_once_they_come_back_from_that_of_the_place(
     browser, make, session, kari, place, second_address
 ):
     browser.sign_in(kari)
     browser.press("members.addresses", "Reach me here")
+    old = session.scalars(select(EmailAddress).filter_by(address=place.email)).one()
+    old.delivery, old.unreachable_since = Delivery.UNREACHABLE, clock.now()
     browser.sign_in(make.staff("events"))
     browser.fill("events.cancel", {"reason": "No room."}, id=place.id)
     about_it = select(OutgoingMail.recipient).where(OutgoingMail.subject.contains("cancelled"))
