@@ -39,6 +39,7 @@ from portal.models import (
 from portal.platform.organisations import BINDING, people_to_notify, people_who_bind
 from portal.platform.paging import Order, PageOfRows, page
 from portal.programmes.audit_actions import CohortAction
+from portal.programmes.queries.offers import select_offered_companies
 from portal.programmes.rules.cohorts import IN_A_PLACE, LEFT, PRESENT
 
 
@@ -329,13 +330,7 @@ def lock_unsigned_places(cohort: Cohort) -> Sequence[Participation]:
 
 def has_open_offer(cohort_id: UUID, organisation_id: UUID) -> bool:
     """Tell whether a place in a cohort is held for a company until it answers."""
-    theirs = exists().where(
-        Offer.application_id == Application.id,
-        Offer.cohort_id == cohort_id,
-        Offer.state == OfferState.OPEN,
-        Application.organisation_id == organisation_id,
-    )
-    return bool(db.session.scalar(select(theirs)))
+    return organisation_id in db.session.scalars(select_offered_companies(cohort_id)).all()
 
 
 @dataclass(frozen=True)
