@@ -201,12 +201,17 @@ def is_blocked(delegate: Delegate) -> bool:
 
 
 def current_address(delegate: Delegate) -> str:
-    """Return the address of a place, unless its holder has dropped it or letters come back."""
+    """Return the address of a place, unless its holder has moved on or letters come back."""
     person, address = delegate.person, delegate.email
     if person is None or address == person.email:
         return address
-    is_theirs = owners_of([address]).get(address) is person
-    return address if is_theirs and not is_unreachable(address) else person.email
+    in_use = exists().where(
+        EmailAddress.person_id == person.id,
+        EmailAddress.address == address,
+        EmailAddress.replaced_at.is_(None) | (EmailAddress.replaced_at < delegate.created_at),
+    )
+    is_read = db.session.scalar(select(in_use)) and not is_unreachable(address)
+    return address if is_read else person.email
 
 
 def is_given_up(delegate: Delegate) -> bool:

@@ -4,6 +4,7 @@ Nothing is held for an address that nobody has confirmed, and it keeps nobody el
 taken when the button behind the link is pressed, in the same way and order as everybody else's.
 """
 
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from sqlalchemy import delete
@@ -34,7 +35,7 @@ def send_link(event: Event, guest: Attendee, *, language: str, now: datetime) ->
     if registered := find_registered(event.id, guest.address):
         audit.record(DelegateAction.LINK_SENT, registered, actor=PORTAL, now=now)
         write = letters.place_left_behind if is_given_up(registered) else letters.registered_already
-        mail.queue(write(registered))
+        mail.queue(replace(write(registered), address=guest.address))  # where they wait for it
         return
     pending = UnconfirmedRegistration(
         event=event,

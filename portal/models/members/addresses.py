@@ -51,6 +51,7 @@ class EmailAddress(Row):
 
     The primary one is kept on the person as well, so that who is asking is one statement and lists
     of people need no second table. It follows the person, by the listeners below.
+    `replaced_at` is when its owner last chose to be reached at another instead.
     """
 
     __tablename__ = "email_address"
@@ -76,6 +77,7 @@ class EmailAddress(Row):
     domain: Mapped[str] = mapped_column(BY_LETTER)
     verified_at: Mapped[datetime | None]
     is_primary: Mapped[bool] = mapped_column(default=False)
+    replaced_at: Mapped[datetime | None]
     delivery: Mapped[Delivery] = mapped_column(default=Delivery.FINE)
     unreachable_since: Mapped[datetime | None]
     refusal: Mapped[str] = mapped_column(default="")

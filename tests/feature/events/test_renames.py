@@ -1,13 +1,17 @@
 """Companies and people change their name or address after they have registered."""
 
+from datetime import UTC, datetime
+
 import pytest
-from sqlalchemy import select
+from sqlalchemy import select, update
 
 from portal.core import clock
 from portal.models import EmailAddress, OutgoingMail
 from portal.models.members.addresses import Delivery
 from tests.factories.base import days
 from tests.support.erasure import erase
+
+LONG_AGO = datetime(2020, 1, 1, tzinfo=UTC)
 
 
 @pytest.fixture
@@ -44,17 +48,44 @@ def test_a_company_has_its_new_name_at_events_to_come(browser, make, aurora, pla
     assert (place.organisation_key, past.organisation_name) == ("zenit", "Aurora")
 
 
-def test_letters_go_to_the_first_address_once_they_come_back_from_that_of_the_place(
+def told_of_cancellation(browser, make, session, place):
+    browser.sign_in(make.staff("events"))
+    browser.fill("events.cancel", {"reason": "No room."}, id=place.id)
+    about_it = select(OutgoingMail.recipient).where(OutgoingMail.subject.contains("cancelled"))
+    return session.scalars(about_it).all()
+
+
+@pytest.mark.both_databases
+def test_letters_follow_whoever_chooses_another_first_address(
     browser, make, session, kari, place, second_address
 ):
     browser.sign_in(kari)
     browser.press("members.addresses", "Reach me here")
-    old = session.scalars(select(EmailAddress).filter_by(address=place.email)).one()
-    old.delivery, old.unreachable_since = Delivery.UNREACHABLE, clock.now()
-    browser.sign_in(make.staff("events"))
-    browser.fill("events.cancel", {"reason": "No room."}, id=place.id)
-    about_it = select(OutgoingMail.recipient).where(OutgoingMail.subject.contains("cancelled"))
-    assert session.scalars(about_it).all() == ["kari@new.example"]
+    assert told_of_cancellation(browser, make, session, place) == ["kari@new.example"]
+
+
+@pytest.mark.parametrize(
+    ("history", "reader"),
+    [
+        ({"replaced_at": None}, "kari@new.example"),
+        ({"replaced_at": LONG_AGO}, "kari@new.example"),
+        ({"delivery": Delivery.UNREACHABLE, "unreachable_since": LONG_AGO}, "kari@old.example"),
+    ],
+)
+def test_letters_go_to_a_second_address_that_was_chosen_for_the_place_while_they_arrive(
+    browser, make, session, place, second_address, history, reader
+):
+    place.email = "kari@new.example"
+    session.execute(update(EmailAddress).filter_by(address=place.email).values(**history))
+    assert told_of_cancellation(browser, make, session, place) == [reader]
+
+
+def test_who_registers_again_as_a_guest_is_answered_where_they_wait(
+    browser, session, place, second_address
+):
+    answers = {"name": "Kari Nes", "email": "kari@new.example"}
+    browser.fill("events.register_guest", answers, expect=200, slug="fair")
+    assert session.scalars(select(OutgoingMail.recipient)).all() == ["kari@new.example"]
 
 
 def test_who_puts_their_other_address_on_a_place_replaces_nobody(

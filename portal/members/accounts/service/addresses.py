@@ -119,7 +119,7 @@ def make_primary(row: EmailAddress, *, actor: Actor, now: datetime) -> None:
         addresses_rules.cannot_be_primary(is_primary=row.is_primary, delivery=row.delivery)
     )
     person, old = row.person, row.person.email
-    switch_primary(person.id, row.id)
+    switch_primary(person.id, row.id, now=now)
     lock(row)  # read afresh; another browser may have removed it
     person.email, person.verified_at = row.address, row.verified_at
     consume_tokens(person.id, TokenPurpose.VERIFY, now=now)
@@ -154,12 +154,12 @@ def replace_primary(row: EmailAddress, *, now: datetime) -> None:
     make_primary(row, actor=owner_as_actor(row.person), now=now)
 
 
-def switch_primary(person_id: UUID, to: UUID) -> None:
+def switch_primary(person_id: UUID, to: UUID, *, now: datetime) -> None:
     """Move the primary flag to another address, clearing the old one first."""
     mine = update(EmailAddress).where(EmailAddress.person_id == person_id)
     grown = EmailAddress.version + 1
     first = mine.where(EmailAddress.is_primary.is_(True))
-    db.session.execute(first.values(is_primary=False, version=grown))
+    db.session.execute(first.values(is_primary=False, replaced_at=now, version=grown))
     db.session.execute(mine.where(EmailAddress.id == to).values(is_primary=True, version=grown))
 
 
