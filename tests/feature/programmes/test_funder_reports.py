@@ -151,7 +151,7 @@ def test_what_was_handed_over_stays_and_the_next_says_what_changed(
     assert last in page
     assert "4 → 5" in page
     [differing] = browser.get("programmes.funder_report", id=later.id).select("#changes ~ details")
-    cells = [cell.text for cell in differing.select("td")]
+    cells = [cell.text for cell in differing.select("tbody th, td")]
     assert cells[:2] == ["Now", place.organisation.display_name]
     assert numbers(report) == before
     browser.send(
@@ -253,7 +253,7 @@ def test_lists_write_money_as_money_and_say_what_was_taken_back(
     session.commit()
     page = page_of(app, browser, session, programme)
     aid_rows = page.select("section[aria-labelledby=aid] tr")
-    rows = [[cell.text for cell in row.select("td")] for row in aid_rows]
+    rows = [[cell.text for cell in row.select("tbody th, td")] for row in aid_rows]
     assert any("250,000.50" in row and entry.scheme.name_en in row for row in rows)
     [back] = [row for row in rows if "Taken back" in row]
     assert "-2,000" in back
@@ -274,10 +274,10 @@ def test_lines_of_a_draft_lead_to_the_records_that_staff_may_open(
     closed = {}
     for part in browser.get("programmes.funder_report", id=report.id).select("main section"):
         for line in part.select("tbody tr"):
-            if link := line.select_one("td:first-child a"):
+            if link := line.select_one("th a"):
                 browser.open("GET", link["href"])
             else:
-                closed[part["aria-labelledby"]] = line.td.text
+                closed[part["aria-labelledby"]] = line.th.text
     assert closed == {"selection": "APP-2", "answers": "Bjork"}
     browser.fill("programmes.funder_report", {"comment": "", "is_final": "y"}, id=report.id)
     assert not browser.get("programmes.funder_report", id=report.id).select("main details a")

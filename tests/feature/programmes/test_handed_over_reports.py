@@ -108,7 +108,7 @@ def test_a_company_leaves_the_lists_of_figures_when_its_start_is_cleared(
         assert batches.clear_batch(BY_KEY["figures"], now=TEN_YEARS_LATER) == 1
     page = browser.get("programmes.funder_report", id=report.id)
     figures = page.select_one("[aria-labelledby=figures]")
-    assert [row.select("td")[2].text for row in figures.select("tbody tr")] == ["2"] * 3
+    assert [row.select("td")[1].text for row in figures.select("tbody tr")] == ["2"] * 3
     assert "not listed any more" in figures.text
     session.expire_all()
     assert "[7700, 8000]" not in json.dumps(report.content)
