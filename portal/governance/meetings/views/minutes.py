@@ -106,13 +106,14 @@ def minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     waiting = service.pending_approvers(meeting, there, now=now) if minuted else ()
     came = [row for row in there if row.seat.person_id == actor.id and row.was_there]
     may_approve = any(map(rules.can_still_approve, came)) or members.approves
+    answers = minuted and policy.approves(actor, meeting)
     return render_template(
         "governance/meetings/minutes.html",
         meeting=meeting, read=read, members=members,
         waiting=[row.seat.person for row in waiting],
         corrections=corrections(there, members.disputing, read, actor=actor),
-        approves=may_approve and minuted,
-        corrects=(may_approve or bool(came)) and minuted,
+        approves=may_approve and answers,
+        corrects=(may_approve or bool(came)) and answers,
         moves={move.name for move in MEETING.open_to(meeting, actor=actor)},
         settled=is_undisputed(read, members.disputing, now=now),
         panels=of_meeting(meeting, actor=actor, now=now),
