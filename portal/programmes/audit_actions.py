@@ -156,6 +156,7 @@ class CohortAction(AuditAction):
     REINSTATED = "participation.reinstated", N_("Back in the cohort")
     START_SETTLED = "participation.start_settled", N_("Settled something that is owed at the start")
     START_MISSING = "participation.start_missing", N_("Said that something is missing at the start")
+    DAYS_CORRECTED = "participation.days", N_("Days in the cohort corrected")
     NEXT_NAMED = "participation.next_step", N_("Next programme named")
     WRITTEN_TO = "cohort.written_to", N_("Wrote to companies")
     SESSION_PLANNED = "cohort.session_planned", N_("Session planned")

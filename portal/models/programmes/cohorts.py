@@ -90,6 +90,11 @@ class Participation(WithReason, Row):
         """Whether the company takes part still."""
         return self.left_on is None
 
+    @property
+    def first_on(self) -> date:
+        """When the company begins: with a place from before, on the first day of its cohort."""
+        return max(self.joined_on, self.cohort.starts_on)
+
     @classmethod
     def visible_to(cls, actor: Actor) -> Select[Participation]:
         """Select what this person may see: programme staff all, companies their own."""

@@ -182,8 +182,7 @@ class FigureRequest(Row):
     @property
     def first_on(self) -> date | None:
         """The first day of the company in its cohort, if it is in one."""
-        place = self.participation
-        return max(place.joined_on, place.cohort.starts_on) if place else None
+        return self.participation.first_on if self.participation else None
 
     @classmethod
     def visible_to(cls, actor: Actor) -> Select[FigureRequest]:

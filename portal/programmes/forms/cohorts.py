@@ -57,6 +57,21 @@ class AdmitForm(ReasonInBothLanguages, ForOrganisationForm):
         return form
 
 
+class CompanyDaysForm(Form):
+    """From when a company takes part, and until when it did."""
+
+    joined_on = DayField(_("First day"), validators=[InputRequired(_("Choose a day."))])
+    left_on = DayField(_("Last day"), validators=[InputRequired(_("Choose a day."))])
+
+    @classmethod
+    def about(cls, participation: Participation) -> Self:
+        """Show the days that count; a company that is still there has no last one."""
+        form = cls(data={"joined_on": participation.first_on, "left_on": participation.left_on})
+        if participation.is_present:
+            del form.left_on
+        return form
+
+
 def people_choices(participation: Participation) -> list[SelectChoice]:
     """Return the people of a company as choices."""
     ours = people_of(participation.organisation_id, now=request_time())

@@ -216,9 +216,8 @@ def still_taken_back(place: Participation) -> Sequence[tuple[AidEntry, int]]:
 
 def share_of_days(place: Participation) -> float:
     """Return for how much of its time in the cohort a company was there, from 0 to 1."""
-    begun = max(place.cohort.starts_on, place.joined_on)
-    days = (place.cohort.ends_on - begun).days
-    there = ((place.left_on or place.cohort.ends_on) - begun).days
+    days = (place.cohort.ends_on - place.first_on).days
+    there = ((place.left_on or place.cohort.ends_on) - place.first_on).days
     return min(max(there / days, 0), 1) if days > 0 else 1
 
 

@@ -73,6 +73,15 @@ def usual_first_day(cohort: Cohort, *, today: date) -> date:
     return cohort.starts_on if cohort.ends_on < today else today
 
 
+def without_days(participation: Participation, *, today: date) -> Sentence | None:
+    """Say that a company has no days in its cohort to correct, if it has none."""
+    if participation.cohort.starts_on > today:
+        return Sentence(N_("The cohort has not begun. Its first day is the company’s, too."))
+    if participation.left_on and participation.left_on < participation.cohort.starts_on:
+        return Sentence(N_("The company left before the cohort began."))
+    return None
+
+
 def last_day(participation: Participation, *, today: date) -> date:
     """Return the last day of a company whose part ends today: not later than its cohort's."""
     return max(participation.joined_on, min(today, participation.cohort.ends_on))

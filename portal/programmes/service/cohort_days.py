@@ -1,13 +1,21 @@
-"""What follows when the first or the last day of a cohort moves."""
+"""What follows when the first or the last day of a cohort moves, or those of a company in it."""
 
 from datetime import date, datetime, timedelta
 from uuid import UUID
 
-from portal.core.errors import Mistake
+from sqlalchemy import select
+
+from portal.aid.wording import in_both
+from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
+from portal.extensions import db
 from portal.models import Actor, Cohort, CohortState, Participation
-from portal.platform import mail
+from portal.platform import audit, mail
+from portal.platform.audit import About
 from portal.platform.cluster import today
+from portal.platform.locks import lock
+from portal.programmes import policy
+from portal.programmes.audit_actions import CohortAction
 from portal.programmes.mails import cohorts as letters
 from portal.programmes.mails import decisions as decision_letters
 from portal.programmes.queries import cohorts as queries
@@ -15,8 +23,12 @@ from portal.programmes.queries import milestone_templates as template_queries
 from portal.programmes.queries.applications import applicants_to_notify
 from portal.programmes.queries.cohort_companies import people_to_notify
 from portal.programmes.queries.offers import open_offers_of
+from portal.programmes.rules import cohorts as rules
 from portal.programmes.service import figure_requests, milestones
 
+FROM_TO = N_("%(first)s to %(last)s")
+INSTEAD = N_("%(days)s instead of %(before)s")
+NOT_BETWEEN = N_("Choose a day from %(first)s to %(last)s.")
 PAST = N_(
     "The milestone “%(title)s” would have been due on %(day)s. Choose a later first day, or move or"
     " drop the milestone first."
@@ -76,3 +88,53 @@ def move_milestones(cohort: Cohort, first_before: date, *, now: datetime) -> set
             milestones.remind_anew(milestone, now=now)
             moved.add(milestone.participation_id)
     return moved
+
+
+def move_company_days(cohort: Cohort, first_before: date, last_before: date) -> None:
+    """Let the days that companies got from a cohort that was entered afterwards follow its own."""
+    if not rules.is_for_the_record(cohort):
+        return
+    places = select(Participation).filter_by(cohort_id=cohort.id).order_by(Participation.id)
+    for place in db.session.scalars(places).all():
+        first = cohort.starts_on if place.joined_on == first_before else place.joined_on
+        last = cohort.ends_on if place.left_on == last_before else place.left_on
+        if last is None or first <= last:
+            place.joined_on, place.left_on = first, last
+
+
+def correct_days(
+    place: Participation, first: date, last: date | None, *, actor: Actor, now: datetime
+) -> None:
+    """Correct from when to when a company takes part. What it was asked and given keeps its days.
+
+    One that is still there has no last day.
+    """
+    if not policy.guides(actor, place):
+        raise NotAllowed
+    lock(place)
+    day, last = today(now=now), place.left_on and (last or place.left_on)
+    if reason := rules.without_days(place, today=day):
+        raise Refused(reason)
+    before = write_days(place.first_on, place.left_on)
+    if (first, last) == (place.first_on, place.left_on):
+        return
+    latest = max(min(day, place.cohort.ends_on), place.left_on or place.first_on)
+    require_between("joined_on", first, (place.cohort.starts_on, latest))
+    if last:
+        require_between("left_on", last, (first, latest))
+    place.joined_on, place.left_on = place.joined_on if first == place.first_on else first, last
+    change = in_both(Sentence(INSTEAD, {"days": write_days(first, last), "before": before}))
+    about = About(organisation_id=place.organisation_id, details=audit.in_both("part", change))
+    audit.record(CohortAction.DAYS_CORRECTED, place, actor=actor, now=now, about=about)
+
+
+def require_between(field: str, day: date, limits: tuple[date, date]) -> None:
+    """Raise Mistake at a field whose day lies outside two others."""
+    first, last = limits
+    if not first <= day <= last:
+        raise Mistake(field, Sentence(NOT_BETWEEN, {"first": first, "last": last}))
+
+
+def write_days(first: date, last: date | None) -> Sentence | date:
+    """Return a company's days as a timeline tells of them."""
+    return Sentence(FROM_TO, {"first": first, "last": last}) if last else first

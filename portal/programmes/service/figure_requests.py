@@ -355,7 +355,7 @@ def count_as_during(participation: Participation, *, actor: Actor, now: datetime
     Its cohort was extended: it is asked about the new end when that comes. Each gets a month of
     its own, or it would stand in the sums for what the company told earlier in that month.
     """
-    first = max(participation.joined_on, participation.cohort.starts_on)
+    first = participation.first_on
     earlier = queries.earlier_requests(participation)
     months = max((each.months for each in earlier if each.moment is FigureMoment.DURING), default=0)
     requests = select(FigureRequest).where(

@@ -11,9 +11,11 @@ from portal.aid.queries.ledger import entries_about
 from portal.core.errors import present
 from portal.models import Actor, Cohort, Organisation, Participation, ParticipationState
 from portal.platform import audit
+from portal.platform.cluster import today
 from portal.programmes import policy
 from portal.programmes.forms.cohorts import (
     AdmitForm,
+    CompanyDaysForm,
     DepartureForm,
     EndForm,
     NextStepForm,
@@ -34,11 +36,16 @@ from portal.programmes.queries.mentorings import mentorings_of_company
 from portal.programmes.queries.organisations import organisation
 from portal.programmes.queries.register_figures import record_to_use
 from portal.programmes.rules.cohort_needs import Need
-from portal.programmes.rules.cohorts import is_for_the_record, is_told, not_in_cohort
+from portal.programmes.rules.cohorts import (
+    is_for_the_record,
+    is_told,
+    not_in_cohort,
+    without_days,
+)
 from portal.programmes.rules.offers import OVER, cohort_over
 from portal.programmes.rules.register_figures import closure_figure
+from portal.programmes.service import cohort_days, returns
 from portal.programmes.service import cohorts as service
-from portal.programmes.service import returns
 from portal.programmes.views.blueprint import bp
 from portal.programmes.views.flashes import flash_applicant_told
 from portal.programmes.workflow import PARTICIPATION
@@ -170,6 +177,20 @@ def name_responsible(participation: Participation, form: ResponsibleForm) -> Res
     chosen = UUID(form.responsible_id.data)
     service.name_responsible(participation, chosen, actor=current_actor(), now=request_time())
     flash(_("Saved. We write to this person from now on."))
+    return redirect_to_cohort(participation.id)
+
+
+@bp.route("/participations/<uuid:id>/days", methods=["GET", "POST"])
+@allows(policy.guides, on=queries.participation, form=CompanyDaysForm)
+def correct_days(participation: Participation, form: CompanyDaysForm) -> ResponseReturnValue:
+    """Correct the first and the last day of a company in its cohort."""
+    now = request_time()
+    if not form.accepted:
+        closed = without_days(participation, today=today(now=now))
+        return form.page("programmes/cohorts/days.html", participation=participation, closed=closed)
+    first, last = present(form.joined_on.data), form.left_on.data if "left_on" in form else None
+    cohort_days.correct_days(participation, first, last, actor=current_actor(), now=now)
+    flash(_("Saved."))
     return redirect_to_cohort(participation.id)
 
 

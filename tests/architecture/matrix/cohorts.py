@@ -37,6 +37,8 @@ POST programmes.raise_start_requirement  - xx xxx x >xxx> >
 POST programmes.remove_start_requirement - xx xxx x >xxx> >
 GET  programmes.settle_start             - oo xxx o .ooo. x
 POST programmes.settle_start             - oo xxx o >ooo> x
+GET  programmes.correct_days             - oo xxx o .ooo. x
+POST programmes.correct_days             - oo xxx o >ooo> x
 GET  programmes.name_next_step           - oo xxx o .ooo. x
 POST programmes.name_next_step           - oo xxx o >ooo> x
 
@@ -85,6 +87,9 @@ WAYS = {
     "programmes.remove_start_requirement": To(values={"id": "{requirement}"}),
     "programmes.settle_start": To(
         values=PLACE | {"requirement_id": "{requirement}"}, body={"answer": "done"}
+    ),
+    "programmes.correct_days": To(
+        values={"id": "{left_place}"}, body={"joined_on": "2020-01-06", "left_on": "2020-03-02"}
     ),
     "programmes.name_next_step": To(values=PLACE, body={"next_programme_id": ""}),
     "members.contact_notes": To(values=OWN),

@@ -87,8 +87,8 @@ def make_other_places(place: Any, organisation: Any) -> dict[str, Any]:
         cohort=factories.Cohort(), organisation=organisation, agreement=agreement
     )
     left = factories.Participation(
-        cohort=factories.Cohort(), organisation=organisation, left_on=days(-3).date(),
-        state=ParticipationState.LEFT_EARLY,
+        cohort=factories.Cohort(starts_on=date(2020, 1, 6)), organisation=organisation,
+        left_on=days(-3).date(), state=ParticipationState.LEFT_EARLY,
     )  # fmt: skip
     factories.AidEntry(
         organisation=organisation, kind=AidKind.EARLIER, about_type="participation",

@@ -1,0 +1,95 @@
+"""A company's first and last day in its cohort are put right."""
+
+from datetime import UTC, date, datetime
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import FigureMoment, FigureRequest
+
+PAGE = "programmes.correct_days"
+
+
+@pytest.fixture
+def late(browser, later, team, place):
+    """A company that was entered in April, with that day as its first."""
+    place.joined_on = date(2026, 4, 10)
+    later(2026, 4, 10)
+    browser.sign_in(team)
+    return place
+
+
+def test_the_day_is_corrected_and_the_timeline_tells_of_it_once(browser, late):
+    for _twice in range(2):
+        browser.fill(PAGE, {"joined_on": "2026-03-02"}, id=late.id)
+    assert late.joined_on == date(2026, 3, 2)
+    timeline = browser.get("programmes.participation", id=late.id).select_one("#timeline").text
+    assert timeline.count("2 March 2026 instead of 10 April 2026") == 1
+
+
+@pytest.mark.parametrize("day", ["2026-03-01", "2026-04-11"])
+def test_it_lies_between_the_first_of_the_cohort_and_today(browser, late, day):
+    page = browser.fill(PAGE, {"joined_on": day}, id=late.id, expect=422)
+    assert "Choose a day from 2 March 2026 to 10 April 2026." in page.text
+    assert late.joined_on == date(2026, 4, 10)
+
+
+@pytest.fixture
+def left(browser, later, team, late):
+    """The same, whose leaving was noted in June."""
+    later(2026, 6, 10)
+    browser.sign_in(team)
+    browser.fill("programmes.leave_cohort", {"reason": "No time."}, id=late.id)
+    return late
+
+
+def test_one_that_left_earlier_than_was_noted_gets_its_true_last_day(browser, left):
+    browser.fill(PAGE, {"left_on": "2026-05-01"}, id=left.id)
+    assert (left.joined_on, left.left_on) == (date(2026, 4, 10), date(2026, 5, 1))
+    told = "10 April 2026 to 1 May 2026 instead of 10 April 2026 to 10 June 2026"
+    assert told in browser.get("programmes.participation", id=left.id).text
+
+
+@pytest.mark.parametrize("day", ["2026-04-09", "2026-06-11"])
+def test_the_last_day_lies_between_its_first_and_today(browser, left, day):
+    page = browser.fill(PAGE, {"joined_on": "2026-04-10", "left_on": day}, id=left.id, expect=422)
+    assert "Choose a day from 10 April 2026 to 10 June 2026." in page.text
+
+
+def test_a_place_from_before_the_cohort_keeps_the_day_on_which_it_was_taken(browser, left):
+    left.joined_on = date(2026, 2, 20)
+    browser.fill(PAGE, {"left_on": "2026-05-01"}, id=left.id)
+    assert left.joined_on == date(2026, 2, 20)
+
+
+def test_a_slip_in_the_last_day_of_a_cohort_costs_no_company_its_own(browser, cohort, left):
+    cohort.created_at = datetime(2026, 3, 1, tzinfo=UTC)
+    for day in ("2026-05-31", "2026-06-10", "2026-08-31"):
+        browser.fill("programmes.edit_cohort", {"ends_on": day}, id=cohort.id)
+    assert left.left_on == date(2026, 6, 10)
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("year", [2023, 2025])
+def test_days_that_came_from_a_past_cohort_follow_its_correction(browser, make, team, cohort, year):
+    cohort.starts_on, cohort.ends_on = date(2024, 2, 1), date(2024, 6, 30)
+    days = {"joined_on": cohort.starts_on, "left_on": cohort.ends_on}
+    place = make.Participation(cohort=cohort, state="graduated", **days)
+    browser.sign_in(team)
+    answers = {"starts_on": f"{year}-02-01", "ends_on": f"{year}-06-30"}
+    browser.fill("programmes.edit_cohort", answers, id=cohort.id)
+    assert (place.joined_on, place.left_on) == (date(year, 2, 1), date(year, 6, 30))
+
+
+def test_the_start_is_not_asked_about_twice(browser, session, run_jobs, late):
+    run_jobs()
+    browser.fill(PAGE, {"joined_on": "2026-03-02"}, id=late.id)
+    run_jobs()
+    asked = session.execute(select(FigureRequest.moment, FigureRequest.as_of)).all()
+    assert asked == [(FigureMoment.START, date(2026, 4, 10))]
+
+
+def test_there_is_none_to_correct_before_the_cohort_begins(browser, cohort, late):
+    cohort.starts_on = date(2026, 5, 1)
+    assert "Correct its days" not in browser.get("programmes.participation", id=late.id).text
+    browser.send(PAGE, {"joined_on": "2026-04-01"}, id=late.id, expect=409)
