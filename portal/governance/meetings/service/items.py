@@ -176,12 +176,21 @@ def add_paper(item: AgendaItem, paper: Upload | None, *, actor: Actor) -> None:
 
 
 def remove_paper(item: AgendaItem, paper: StoredFile, *, actor: Actor, now: datetime) -> None:
-    """Take a paper away from an item that is not resolved yet."""
-    lock_item(item, actor=actor)
+    """Take a paper away from an item that is not resolved yet, or whose meeting is cancelled."""
+    if item.meeting.state is not BodyMeetingState.CANCELLED:
+        lock_item(item, actor=actor)
+    elif not policy.prepares_item(actor, item):
+        raise NotAllowed
     files.discard(paper)
     audit.record(MeetingAction.PAPER_REMOVED, item, actor=actor, now=now)
     if item.purpose is AgendaPurpose.DECIDE:
         announce_item(item, "edited", now=now)
+
+
+def discard_papers(item: AgendaItem) -> None:
+    """Delete all papers of an item."""
+    for paper in queries.papers_of([item.id]).get(item.id, ()):
+        files.discard(paper)
 
 
 def move_up(item: AgendaItem, *, position: int | None = None, actor: Actor, now: datetime) -> None:
@@ -216,8 +225,7 @@ def remove(item: AgendaItem, *, actor: Actor, now: datetime) -> None:
     recusals = queries.recusals_of(item)
     if recusals and latest_minutes(item.meeting):  # they hide its part of the minutes
         raise Refused(IN_SENT_MINUTES)
-    for paper in queries.papers_of([item.id]).get(item.id, ()):
-        files.discard(paper)
+    discard_papers(item)
     for recusal in recusals:
         db.session.delete(recusal)
     audit.record(MeetingAction.ITEM_REMOVED, item, actor=actor, now=now)
@@ -231,5 +239,6 @@ def drop(item: AgendaItem, reason: str, *, actor: Actor, now: datetime) -> None:
     if refusal := why_not_droppable(item, now=now):
         raise Refused(refusal)
     item.drop_reason, item.minutes_text = reason, translate(IN_MINUTES, reason=reason)
+    discard_papers(item)
     audit.record(MeetingAction.ITEM_DROPPED, item, actor=actor, now=now)
     write_to_people(meeting, f"dropped:{item.id}", now=now)

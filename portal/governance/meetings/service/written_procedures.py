@@ -257,10 +257,12 @@ def close_when_due(id: UUID, *, now: datetime) -> None:
 
 
 def cancel(procedure: WrittenProcedure, *, reason: str, actor: Actor, now: datetime) -> None:
-    """Take a proposal back; everybody who was asked reads why."""
+    """Take a proposal back with its paper; everybody who was asked reads why."""
     lock(procedure)
     WRITTEN.make("cancel", procedure, actor=actor, now=now)
     procedure.cancel_reason = reason
+    for paper in queries.papers(procedure):
+        files.discard(paper)
     audit.record(ResolutionAction.CALLED_OFF, procedure, actor=actor, now=now)
     voters = queries.voters(procedure, now=now)
     out = queries.people_who_left(procedure)

@@ -59,6 +59,8 @@ def remove_paper(item_paper: ItemPaper) -> ResponseReturnValue:
         item_paper.item, item_paper.paper, actor=current_actor(), now=request_time()
     )
     flash(_("The paper is taken away."))
+    if service.why_closed(item_paper.item.meeting):
+        return redirect(url_for("governance.meeting", id=item_paper.item.meeting_id))
     return redirect(url_for("governance.edit_item", id=item_paper.item.id))
 
 

@@ -1,0 +1,54 @@
+"""A wrong paper is taken away, and its address leads nowhere afterwards."""
+
+from io import BytesIO
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import BodyMeetingState, StoredFile, WrittenProcedure
+from tests.factories.base import days
+from tests.feature.governance.meetings.test_written_procedures import proposal
+
+
+def payslip():
+    return BytesIO(b"%PDF-1.7 payslip"), "payslip.pdf"
+
+
+@pytest.fixture
+def paper_id(browser, session, people, meeting):
+    """The paper of a meeting that is called."""
+    browser.sign_in(people[0])
+    browser.fill("governance.edit_item", {"paper": payslip()}, id=meeting.items[0].id)
+    meeting.state, meeting.called_at = BodyMeetingState.CALLED, days(-1)
+    return session.scalars(select(StoredFile.id)).one()
+
+
+def test_the_papers_of_a_dropped_item_go(browser, meeting, paper_id):
+    browser.fill("governance.drop_item", {"reason": "Wrong file"}, id=meeting.items[0].id)
+    browser.get("files.show", id=paper_id, expect=404)
+
+
+def test_who_leads_takes_a_paper_from_a_cancelled_meeting(browser, people, meeting, paper_id):
+    browser.fill("governance.cancel_meeting", {"reason": "No time"}, id=meeting.id)
+    browser.sign_in(people[2])
+    assert "Take away" not in browser.get("governance.meeting", id=meeting.id).text
+    browser.send("governance.remove_paper", id=meeting.items[0].id, paper_id=paper_id, expect=403)
+    browser.sign_in(people[0])
+    browser.press("governance.meeting", "Take away payslip.pdf", id=meeting.id)
+    browser.get("files.show", id=paper_id, expect=404)
+
+
+def test_a_proposal_that_is_taken_back_shows_neither_paper_nor_answers(browser, session, people):
+    browser.sign_in(people[0])
+    browser.fill("governance.propose_in_writing", proposal(paper=payslip()), slug="styret")
+    id, paper_id = (
+        session.scalar(select(WrittenProcedure.id)),
+        session.scalar(select(StoredFile.id)),
+    )
+    browser.send("governance.answer_in_writing", {"choice": "no", "comment": "Never"}, id=id)
+    browser.fill("governance.cancel_procedure", {"reason": "Wrong file"}, id=id)
+    browser.sign_in(people[1])
+    answers = browser.get("governance.procedure", id=id).aside.text
+    assert "Has answered" in answers
+    assert "Never" not in answers
+    browser.get("files.show", id=paper_id, expect=404)
