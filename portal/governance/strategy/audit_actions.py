@@ -35,5 +35,6 @@ class ConsultationAuditAction(AuditAction):
     SENT = "consultation.sent", N_("Consultation answered")
     UNSENT = "consultation.unsent", N_("Answer to a consultation taken back")
     UNNAMED = "consultation.unnamed", N_("Name taken off an answer to a consultation")
+    WITHDRAWN = "consultation.withdrawn", N_("Thought withdrawn from a consultation")
     HANDLED = "consultation.handled", N_("What became of thoughts written")
     ANSWERED = "consultation.answered", N_("What became of a consultation published")

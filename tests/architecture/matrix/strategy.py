@@ -79,6 +79,7 @@ GET  governance.consultation_response (closed)  - oo ... o ooooo .
 POST governance.consultation_response (closed)  - oo !!! o ooooo !
 POST governance.take_response_back              - oo >>> o ooooo >
 POST governance.remove_response_name            - oo >>> o ooooo >
+POST governance.withdraw_thought                - oo >>> o ooooo >
 GET  governance.consultation_thoughts           o oo ... . ..... .
 GET  governance.consultation_thought            o oo ... . ..... .
 GET  governance.consultation_thought (unanswered) o oo ... o o.oo. .  # its givers and its readers
@@ -174,6 +175,9 @@ WAYS = {
     "governance.remove_response_name": To(values={"id": "{consultation_response_closed}"}),
     "governance.consultation_response (closed)": To(
         values={"id": "{consultation_response_closed}"}, body=FIRST
+    ),
+    "governance.withdraw_thought": To(
+        values={"id": "{consultation_response_closed}"}, body={"thought": "{consultation_thought}"}
     ),
     "governance.consultation_thoughts": To(values=ANSWERED),
     "governance.consultation_thought": To(values={"id": "{consultation_thought_answered}"}),

@@ -49,6 +49,31 @@ def test_after_the_last_day_the_name_goes_but_the_answer_stays(browser, at, kari
     assert not response.named
 
 
+@pytest.mark.both_databases
+def test_after_the_last_day_its_giver_withdraws_a_thought(browser, at, make, kari, response):
+    at(days(60))
+    [thought] = [each for each in response.answers if each.text]
+    thought.outcome, thought.reason_en = "partly", "As to “More courses”: two."
+    browser.sign_in(make.staff("membership"))
+    browser.send("governance.withdraw_thought", {"thought": thought.id}, id=response.id, expect=404)
+    browser.sign_in(kari)
+    form = browser.get(PAGE, id=response.id).select_one("form[action$=withdraw-thought]")
+    sent = {"thought": form.select_one("[name=thought]")["value"]}
+    for _twice in range(2):
+        browser.send("governance.withdraw_thought", sent, id=response.id)
+    assert (thought.text, thought.reason_en, thought.outcome) == ("", "", None)
+    browser.get("governance.consultation_thought", id=thought.id, expect=404)
+
+
+def test_nobody_withdraws_the_thought_of_another_through_their_own_answer(
+    browser, make, kari, response
+):
+    other = make.ConsultationAnswer(text="Fewer fairs.")
+    browser.sign_in(kari)
+    browser.send("governance.withdraw_thought", {"thought": other.id}, id=response.id, expect=404)
+    assert other.text == "Fewer fairs."
+
+
 def test_everybody_who_wrote_hears_what_became_of_it(app, browser, session, make, kari, response):
     colleague = make.colleague(response.organisation, "member")
     browser.sign_in(colleague)

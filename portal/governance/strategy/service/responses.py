@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import and_, select
 from sqlalchemy.orm import selectinload
 
-from portal.core.errors import Refused
+from portal.core.errors import Refused, present
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.strategy import mails, rules
@@ -32,7 +32,7 @@ from portal.platform.auth.who import actor_of
 from portal.platform.database import insert
 from portal.platform.locks import lock
 from portal.platform.organisations import BINDING, people_to_notify
-from portal.platform.versions import require_version
+from portal.platform.versions import bump_version, require_version
 
 INVITE = "consultations.invite"
 SEAT_OVER = Sentence(
@@ -136,6 +136,22 @@ def remove_name(response: ConsultationResponse, *, actor: Actor, now: datetime) 
         response.named = False
         about = About(organisation_id=response.organisation_id)
         audit.record(ConsultationAuditAction.UNNAMED, response, actor=actor, now=now, about=about)
+
+
+def withdraw_thought(
+    response: ConsultationResponse, thought_id: UUID, *, actor: Actor, now: datetime
+) -> None:
+    """Delete the words of a thought and what was said of it, also after the last day."""
+    lock(response.consultation, shared=True)
+    lock_response(response)
+    thought = present(next((each for each in response.answers if each.id == thought_id), None))
+    if not thought.text:
+        return
+    thought.text = thought.reason_en = thought.reason_nb = ""
+    thought.outcome = thought.aim_id = thought.action_id = None
+    bump_version(response)  # or a form that is still open would bring the words back
+    about = About(organisation_id=response.organisation_id)
+    audit.record(ConsultationAuditAction.WITHDRAWN, response, actor=actor, now=now, about=about)
 
 
 def require_open(response: ConsultationResponse, *, now: datetime) -> None:

@@ -1,9 +1,12 @@
 """The page of a response: edited while the consultation is open, read afterwards."""
 
-from flask import flash, redirect, render_template, url_for
+from uuid import UUID
+
+from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
+from portal.core.errors import present
 from portal.governance.blueprint import bp
 from portal.governance.strategy import policy, rules
 from portal.governance.strategy.forms.responses import ResponseForm
@@ -62,4 +65,14 @@ def remove_response_name(response: ConsultationResponse) -> ResponseReturnValue:
     """Show what was written without the name."""
     service.remove_name(response, actor=current_actor(), now=request_time())
     flash(_("What you wrote is shown without a name from now on."), "good")
+    return redirect(url_for(".consultation_response", id=response.id))
+
+
+@bp.post("/consultations/responses/<uuid:id>/withdraw-thought")
+@allows(policy.has_voice, on=queries.response)
+def withdraw_thought(response: ConsultationResponse) -> ResponseReturnValue:
+    """Delete what was written to one question."""
+    thought_id = present(request.form.get("thought", type=UUID))
+    service.withdraw_thought(response, thought_id, actor=current_actor(), now=request_time())
+    flash(_("The thought is withdrawn. Nobody reads it any more."), "good")
     return redirect(url_for(".consultation_response", id=response.id))
