@@ -210,7 +210,7 @@ MILESTONE: Workflow[Milestone, Actor] = Workflow(
          may=policy.judges),
     Move(name="miss", label=N_("Missed"), sources=(M.PLANNED, M.IN_PROGRESS), target=M.MISSED,
          may=policy.portal_or_judges, unless=cohort_rules.not_overdue),
-    Move(name="judge_again", label=N_("Judge it again"), sources=(M.ACHIEVED,),
+    Move(name="judge_again", label=N_("Judge it again"), sources=(M.ACHIEVED, M.MISSED),
          target=M.SUBMITTED, may=policy.judges),
     Move(name="reopen", label=N_("Open again"), sources=(M.MISSED, M.DROPPED),
          target=M.IN_PROGRESS, may=policy.judges),

@@ -128,7 +128,7 @@ def test_figures_that_are_not_needed(make, refusal):
 
 
 def test_a_mentoring_that_has_ended(browser, make, refusal):
-    mentoring = make.Mentoring(ended_on=days(-1).date())
+    mentoring = make.Mentoring(began_on=days(-90).date(), ended_on=days(-62).date())
     assert "has ended already" in refusal("mentors.change_terms", id=mentoring.id)
     browser.sign_in(mentoring.mentor.person)
     assert "does not follow the company" in refusal("mentors.plan_session", id=mentoring.id)

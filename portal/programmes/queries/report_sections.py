@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, time, timedelta
 from operator import attrgetter
 from typing import Any
@@ -45,6 +45,7 @@ from portal.platform import language
 from portal.platform.exchange_rates import KRONER
 from portal.programmes.queries.portfolio_scope import is_withdrawn
 from portal.programmes.rules.cohorts import OPEN_MILESTONES
+from portal.programmes.rules.figure_times import ANSWER_WITHIN
 from portal.programmes.rules.funder_reports import ReportNumber, ReportSection
 
 Rows = Sequence[ResultRow]
@@ -405,7 +406,7 @@ def answers(programme: Programme, period: Period) -> ReportSection:
         .join(FigureRequest.participation)
         .join(Participation.cohort)
         .where(Cohort.programme_id == programme.id)
-        .where(FigureRequest.due_on.between(period.from_on, period.to_on), ~is_withdrawn())
+        .where(was_first_due_in(period), ~is_withdrawn())
         .order_by(FigureRequest.as_of, Organisation.name_key)
     ).all()  # fmt: skip
     numbers = count_by_state("answers.asked", requests, state_of=outcome_of)
@@ -413,6 +414,16 @@ def answers(programme: Programme, period: Period) -> ReportSection:
     columns = ("company", "as_of", "figure_state")
     return ReportSection(
         key="answers", numbers=numbers, columns=columns, rows=rows, records=ids_of(requests)
+    )
+
+
+def was_first_due_in(period: Period) -> ColumnElement[bool]:
+    """Select requests by the day that they had at first: more time does not move them."""
+    days = period.from_on - ANSWER_WITHIN, period.to_on - ANSWER_WITHIN
+    since, until = replace(period, from_on=days[0], to_on=days[1]).instants
+    return and_(
+        (FigureRequest.due_on >= period.from_on) & (FigureRequest.created_at >= since),
+        (FigureRequest.due_on <= period.to_on) | (FigureRequest.created_at < until),
     )
 
 

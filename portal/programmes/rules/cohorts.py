@@ -77,8 +77,6 @@ def without_days(participation: Participation, *, today: date) -> Sentence | Non
     """Say that a company has no days in its cohort to correct, if it has none."""
     if participation.cohort.starts_on > today:
         return Sentence(N_("The cohort has not begun. Its first day is the company’s, too."))
-    if participation.left_on and participation.left_on < participation.cohort.starts_on:
-        return Sentence(N_("The company left before the cohort began."))
     return None
 
 

@@ -90,14 +90,17 @@ def move_milestones(cohort: Cohort, first_before: date, *, now: datetime) -> set
     return moved
 
 
-def move_company_days(cohort: Cohort, first_before: date, last_before: date) -> None:
+def move_company_days(
+    cohort: Cohort, first_before: date, last_before: date, *, now: datetime
+) -> None:
     """Let the days that companies got from a cohort that was entered afterwards follow its own."""
-    if not rules.is_for_the_record(cohort):
+    if min(cohort.ends_on, last_before) >= today(now=cohort.created_at):
         return
+    starts_on, ends_on = (min(day, today(now=now)) for day in (cohort.starts_on, cohort.ends_on))
     places = select(Participation).filter_by(cohort_id=cohort.id).order_by(Participation.id)
     for place in db.session.scalars(places).all():
-        first = cohort.starts_on if place.joined_on == first_before else place.joined_on
-        last = cohort.ends_on if place.left_on == last_before else place.left_on
+        first = starts_on if place.joined_on == first_before else place.joined_on
+        last = ends_on if place.left_on == last_before else place.left_on
         if last is None or first <= last:
             place.joined_on, place.left_on = first, last
 
@@ -122,7 +125,9 @@ def correct_days(
     require_between("joined_on", first, (place.cohort.starts_on, latest))
     if last:
         require_between("left_on", last, (first, latest))
-    place.joined_on, place.left_on = place.joined_on if first == place.first_on else first, last
+    place.joined_on, place.left_on = first, last
+    if last:
+        figure_requests.count_as_end(last, Participation.id == place.id)
     change = in_both(Sentence(INSTEAD, {"days": write_days(first, last), "before": before}))
     about = About(organisation_id=place.organisation_id, details=audit.in_both("part", change))
     audit.record(CohortAction.DAYS_CORRECTED, place, actor=actor, now=now, about=about)

@@ -28,7 +28,6 @@ from portal.programmes.mails import mentor_sessions as letters
 from portal.programmes.queries import mentor_sessions as queries
 from portal.programmes.queries.mentor_people import people_of_session
 from portal.programmes.queries.organisations import lock_organisation
-from portal.programmes.rules import cohorts as cohort_rules
 from portal.programmes.rules.mentor_sessions import MOST_AT_ONCE, OfficeHours, overlaps
 from portal.programmes.service.locks import require_in_cohort
 from portal.programmes.service.permissions import require
@@ -48,6 +47,7 @@ COMPANY_BUSY = Sentence(N_("The company has another time with a mentor then. Cho
 AWAY = Sentence(N_("The mentor is away that day. Choose another."))
 TOO_LATE = Sentence(N_("Only times of the last two months can be added."))
 ENDED = Sentence(N_("This mentor does not follow the company any more."))
+AFTER_END = N_("The mentoring ended on %(day)s. Only a time that was held by then can be added.")
 OVER = Sentence(N_("This person is no mentor any more. Invite them again first."))
 #: How long afterwards an unplanned session can be entered.
 LATE = timedelta(days=60)
@@ -141,10 +141,15 @@ def book(
     mail.queue(*letters.booking_confirmation(session, people_of_session(session, now=now)))
 
 
-def why_not_planned(mentoring: Mentoring) -> Sentence | None:
-    """Say that a mentor follows a company no more, if so."""
-    has_ended = mentoring.ended_on or cohort_rules.not_in_cohort(mentoring.participation)
-    return ENDED if has_ended else None
+def last_day_of(mentoring: Mentoring) -> date | None:
+    """Return until when a mentor followed a company, if that is over."""
+    return min(filter(None, (mentoring.ended_on, mentoring.participation.left_on)), default=None)
+
+
+def why_not_planned(mentoring: Mentoring, *, now: datetime) -> Sentence | None:
+    """Say that a mentor has not followed a company for so long that no time can be added."""
+    last = last_day_of(mentoring)
+    return ENDED if last and last < local_day(now - LATE) else None
 
 
 def plan(mentoring: Mentoring, when: Appointment, *, actor: Actor, now: datetime) -> MentorSession:
@@ -154,10 +159,9 @@ def plan(mentoring: Mentoring, when: Appointment, *, actor: Actor, now: datetime
     lock(mentoring.participation, shared=True)
     lock(mentoring.mentor)
     lock(mentoring)
-    if reason := why_not_planned(mentoring):
+    if reason := why_not_planned(mentoring, now=now):
         raise Refused(reason)
-    if when.starts_at < now - LATE:
-        raise Mistake("starts_at", TOO_LATE)
+    require_together(mentoring, when, now=now)
     require_not_away(mentoring.mentor, when, actor=actor)
     session = MentorSession(
         mentor=mentoring.mentor, participation=mentoring.participation, state=SessionState.BOOKED,
@@ -171,6 +175,15 @@ def plan(mentoring: Mentoring, when: Appointment, *, actor: Actor, now: datetime
     if session.starts_at > now:
         mail.queue(*letters.booking_confirmation(session, people_of_session(session, now=now)))
     return session
+
+
+def require_together(mentoring: Mentoring, when: Appointment, *, now: datetime) -> None:
+    """Refuse a time that is long ago, or after a mentor followed the company."""
+    if when.starts_at < now - LATE:
+        raise Mistake("starts_at", TOO_LATE)
+    last = last_day_of(mentoring)
+    if last and (when.starts_at > now or local_day(when.starts_at) > last):
+        raise Mistake("starts_at", Sentence(AFTER_END, {"day": last}))
 
 
 def require_not_away(mentor: Mentor, when: Appointment, *, actor: Actor) -> None:

@@ -218,7 +218,10 @@ def judge(
 
 
 def judge_again(milestone: Milestone, *, actor: Actor, now: datetime) -> None:
-    """Take back that a milestone is achieved. The company hears what comes of it then."""
+    """Take back that a milestone is achieved, or missed: it keeps its day.
+
+    The company hears what comes of it then.
+    """
     lock(milestone.participation)
     with db.session.no_autoflush:  # constraints hold only after all changes
         step = make_move("judge_again", milestone, actor=actor, now=now)

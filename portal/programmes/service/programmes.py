@@ -159,7 +159,7 @@ def edit_cohort(
     has_new_manager = terms.manager_id != cohort.manager_id
     first_before, last_before = cohort.starts_on, cohort.ends_on
     assign(cohort, terms)
-    cohort_days.move_company_days(cohort, first_before, last_before)
+    cohort_days.move_company_days(cohort, first_before, last_before, now=now)
     cohort_days.move_figure_requests(cohort, first_before, last_before, actor=actor, now=now)
     cohort_days.move_start(cohort, first_before, now=now)
     audit.record(ProgrammeAction.COHORT_EDITED, cohort, actor=actor, now=now)

@@ -36,7 +36,8 @@ def mentoring(mentoring: Mentoring) -> ResponseReturnValue:
     return render_template(
         "programmes/mentors/mentoring.html",
         mentoring=mentoring,
-        over=mentoring.ended_on is not None or mentoring.participation.left_on is not None,
+        over=mentor_sessions.last_day_of(mentoring) is not None,
+        takes_times=not mentor_sessions.why_not_planned(mentoring, now=now),
         is_mentor=policy.is_mentor(actor, mentoring.mentor),
         runs=policy.runs_mentoring(actor, mentoring),
         sessions=session_queries.sessions_together(mentoring),
@@ -73,7 +74,7 @@ def end_mentoring(mentoring: Mentoring) -> ResponseReturnValue:
 def plan_session(mentoring: Mentoring, form: PlanSessionForm) -> ResponseReturnValue:
     """Plan a time that a mentor and a company agreed on, or write down one that they had."""
     if not form.accepted:
-        closed = mentor_sessions.why_not_planned(mentoring)
+        closed = mentor_sessions.why_not_planned(mentoring, now=request_time())
         return form.page("programmes/mentors/plan_session.html", mentoring=mentoring, closed=closed)
     actor, now = current_actor(), request_time()
     session = mentor_sessions.plan(mentoring, form.appointment(), actor=actor, now=now)

@@ -219,6 +219,7 @@ LIVES = {
             ("planned", "miss"): ("portal", "missed"),
             ("in_progress", "miss"): ("portal", "missed"),
             ("achieved", "judge_again"): ("team", "submitted"),
+            ("missed", "judge_again"): ("team", "submitted"),
             ("missed", "reopen"): ("team", "in_progress"),
             ("dropped", "reopen"): ("team", "in_progress"),
             ("planned", "drop"): ("team", "dropped"),

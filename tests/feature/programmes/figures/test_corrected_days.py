@@ -56,10 +56,26 @@ def test_the_last_day_lies_between_its_first_and_today(browser, left, day):
     assert "Choose a day from 10 April 2026 to 10 June 2026." in page.text
 
 
-def test_a_place_from_before_the_cohort_keeps_the_day_on_which_it_was_taken(browser, left):
-    left.joined_on = date(2026, 2, 20)
+def test_one_whose_days_lie_in_a_wrong_year_gets_others(browser, left):
+    left.joined_on, left.left_on = date(2025, 3, 2), date(2025, 5, 1)
     browser.fill(PAGE, {"left_on": "2026-05-01"}, id=left.id)
-    assert left.joined_on == date(2026, 2, 20)
+    assert (left.joined_on, left.left_on) == (date(2026, 3, 2), date(2026, 5, 1))
+
+
+def test_what_was_asked_since_its_true_last_day_is_about_its_end(browser, make, left):
+    asked = make.FigureRequest(
+        participation=left, moment=FigureMoment.DURING, months=3, as_of=date(2026, 6, 2)
+    )
+    browser.fill(PAGE, {"left_on": "2026-05-20"}, id=left.id)
+    assert asked.moment is FigureMoment.END
+
+
+def test_a_slip_in_the_year_of_a_cohort_is_put_right_for_its_companies(browser, cohort, left):
+    cohort.created_at, left.joined_on = datetime(2026, 3, 1, tzinfo=UTC), cohort.starts_on
+    for year in (2025, 2026):
+        answers = {"starts_on": f"{year}-03-02", "ends_on": f"{year}-08-31"}
+        browser.fill("programmes.edit_cohort", answers, id=cohort.id)
+    assert (left.joined_on, left.left_on) == (date(2026, 3, 2), date(2026, 6, 10))
 
 
 def test_a_slip_in_the_last_day_of_a_cohort_costs_no_company_its_own(browser, cohort, left):

@@ -1,6 +1,11 @@
 """What becomes of an hour afterwards: staff settle it, or its company leaves."""
 
-from portal.models import ParticipationState, SessionState
+from zoneinfo import ZoneInfo
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import MentorSession, ParticipationState, SessionState
 from tests.factories import days
 from tests.feature.programmes.report_data import made
 from tests.feature.programmes.test_funder_reports import numbers
@@ -31,3 +36,29 @@ def test_no_milestones_are_offered_for_a_graduate(browser, make, mentor, place, 
     assert browser.get("mentors.session", id=met.id).select("form[action$=milestones]")
     place.state, place.left_on = ParticipationState.GRADUATED, days(0).date()
     assert not browser.get("mentors.session", id=met.id).select("form[action$=milestones]")
+
+
+def typed(moment):
+    return {"starts_at": f"{moment.astimezone(ZoneInfo('Europe/Oslo')):%Y-%m-%dT%H:%M}"}
+
+
+@pytest.mark.parametrize("what", ["mentoring", "place"])
+def test_one_that_was_held_is_written_down_after_the_end(
+    browser, session, place, founder, ola, mentoring, what
+):
+    mentoring.began_on = days(-30).date()
+    if what == "mentoring":
+        mentoring.ended_on = days(-5).date()
+    else:
+        place.state, place.left_on = ParticipationState.LEFT_EARLY, days(-5).date()
+    browser.sign_in(ola)
+    assert "Add a time that was held" in browser.get("mentors.mentoring", id=mentoring.id).text
+    for too_late in (days(-3), days(3)):
+        page = browser.fill("mentors.plan_session", typed(too_late), id=mentoring.id, expect=422)
+        assert "The mentoring ended on" in page.text
+    browser.fill("mentors.plan_session", typed(days(-7)), id=mentoring.id)
+    met = session.scalars(select(MentorSession)).one()
+    browser.fill("mentors.report", {"outcome": "held"}, id=met.id)
+    browser.sign_in(founder)
+    browser.press("mentors.session", "Yes, we met", id=met.id)
+    assert "1 of" in browser.get("mentors.mentoring", id=mentoring.id).aside.text

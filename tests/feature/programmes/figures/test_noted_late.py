@@ -1,0 +1,42 @@
+"""What staff learn or ask for in January stays in the report of the year that it is about."""
+
+from datetime import UTC, date, datetime
+
+import pytest
+
+from portal.models import FigureMoment, MilestoneState
+from tests.feature.programmes.report_data import made
+from tests.feature.programmes.test_funder_reports import numbers
+
+
+@pytest.fixture
+def report_of(app, browser, session, later, team, cohort):
+    cohort.ends_on = date(2027, 6, 30)
+    later(2027, 1, 28)
+    browser.sign_in(team)
+
+    def read(first, last):
+        return numbers(made(app, browser, session, cohort.programme, from_on=first, to_on=last))
+
+    return read
+
+
+def test_a_missed_milestone_that_was_reached_keeps_its_day(browser, make, place, report_of):
+    missed = make.Milestone(participation=place, state="missed", due_on=date(2026, 12, 10))
+    browser.press("programmes.milestone", "It was reached after all", id=missed.id)
+    assert "has handed in nothing" in browser.get("programmes.judge_milestone", id=missed.id).text
+    assert missed.title in browser.get("site.desk").text
+    browser.fill("programmes.judge_milestone", {"verdict": "achieved"}, id=missed.id)
+    assert (missed.state, missed.due_on) == (MilestoneState.ACHIEVED, date(2026, 12, 10))
+    assert report_of("2026-01-01", "2026-12-31")["milestones.achieved"] == 1
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(("asked_on", "in_years"), [(10, [1, 0]), (11, [0, 1])])
+def test_more_time_to_answer_moves_no_request(make, place, report_of, asked_on, in_years):
+    make.FigureRequest(
+        participation=place, moment=FigureMoment.DURING, months=9, as_of=date(2026, 12, 2),
+        created_at=datetime(2026, 12, asked_on, 12, tzinfo=UTC), due_on=date(2027, 1, 26),
+    )  # fmt: skip
+    reports = report_of("2026-01-01", "2026-12-31"), report_of("2027-01-01", "2027-01-27")
+    assert [each["answers.asked"] for each in reports] == in_years
