@@ -4,7 +4,7 @@ import pytest
 from sqlalchemy import delete, select
 
 from portal.core import clock
-from portal.models import AidEntry, ExchangeRate, Offer, OfferState
+from portal.models import AidEntry, ExchangeRate, Offer, OfferState, Reminder
 from portal.programmes import jobs
 from portal.programmes.rules.applications import GRACE_PERIOD
 from tests.factories import days
@@ -77,3 +77,25 @@ def test_without_a_rate_of_the_week_the_offer_stays_open_and_goes_to_staff(
     assert session.scalars(select(Offer.state)).one() is OfferState.OPEN
     assert session.scalars(select(AidEntry)).all() == []
     assert (team.email, "Nordlys Graphics cannot sign yet") in mails(session)
+
+
+def test_a_signature_that_has_to_wait_shortens_no_offer(browser, session, founder, applications):
+    session.execute(delete(ExchangeRate))
+    offer = session.scalars(select(Offer)).one()
+    offer.expires_at = ends = days(applications[0].call.offer_days + 10)
+    browser.sign_in(founder)
+    browser.fill("programmes.accept_offer", SIGNED, id=applications[0].id)
+    assert (offer.state, offer.expires_at) == (OfferState.OPEN, ends)
+
+
+def test_only_the_offer_that_has_to_wait_is_reminded_of_anew(
+    browser, session, make, founder, applications
+):
+    session.execute(delete(ExchangeRate))
+    own, other = session.scalars(select(Offer)).one(), make.Offer()
+    for each in (own, other):
+        session.add(Reminder(subject_id=each.id, rule="offer-days", sent_at=days(0)))
+    browser.sign_in(founder)
+    browser.fill("programmes.accept_offer", SIGNED, id=applications[0].id)
+    reminded = select(Reminder.subject_id).filter_by(rule="offer-days")
+    assert session.scalars(reminded).all() == [other.id]

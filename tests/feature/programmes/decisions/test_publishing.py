@@ -250,3 +250,34 @@ def test_nothing_is_assessed_once_more_in_a_decided_call_or_once_it_is_cleared(
     in_review.cleared_at = make.days(-1)
     page = browser.get("programmes.assess_again", id=in_review.id)
     assert "What the applicant wrote is deleted" in page.text
+
+
+def test_a_decision_about_another_call_is_not_published_with_them(
+    browser, make, call, in_review, team, colleague
+):
+    own = approved(make, in_review, team, colleague)
+    elsewhere = make.Application(call=make.Call(cohort=call.cohort, closed=True), reviewed=True)
+    other = approved(make, elsewhere, team, colleague)
+    browser.sign_in(team)
+    browser.fill("programmes.publish_decisions", id=call.id)
+    assert (own.state, other.state) == (DecisionState.PUBLISHED, DecisionState.APPROVED)
+
+
+def test_a_place_in_another_cohort_does_not_stand_in_the_way_of_an_offer(
+    browser, make, call, in_review, company, team, colleague
+):
+    make.Participation(organisation=company)
+    approved(make, in_review, team, colleague)
+    browser.sign_in(team)
+    page = browser.get("programmes.publish_decisions", id=call.id)
+    assert "takes part in this cohort already" not in page.text
+
+
+def test_places_that_are_held_are_not_free_for_approved_offers(
+    browser, make, call, team, colleague
+):
+    three(make, call, team, colleague)
+    call.cohort.capacity, call.cohort.held = 3, 2
+    browser.sign_in(team)
+    page = browser.fill("programmes.publish_decisions", id=call.id, expect=409)
+    assert "Approved offers: 2. Free places: 1." in page.text

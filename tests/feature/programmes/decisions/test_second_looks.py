@@ -235,3 +235,12 @@ def test_ending_a_cohort_names_an_applicant_of_a_decided_call_and_asks_why(
     assert "it is cancelled" not in page
     browser.fill("programmes.end_cohort", {"reason": "No money."}, **ending)
     assert (waiting.state, waiting.closed_reason) == (S.UNSUCCESSFUL, "No money.")
+
+
+def test_a_place_that_came_another_way_does_not_bar_a_second_look(
+    browser, make, call, waiting, company, team
+):
+    make.Participation(cohort=call.cohort, organisation=company)
+    browser.sign_in(team)
+    browser.send("programmes.assess_again", {"reason": "You complained."}, id=waiting.id)
+    assert waiting.state is S.IN_REVIEW

@@ -220,3 +220,11 @@ def test_who_has_an_offer_by_another_call_is_not_passed_over(browser, make, team
     browser.sign_in(team)
     browser.fill("programmes.promote", id=second.id)
     assert second.open_offer
+
+
+def test_an_offer_comes_with_the_newest_agreement(browser, make, call, agreement, team):
+    newest = make.Agreement(cohort_id=call.cohort.id, number=2)
+    first = waiting(make, call, "Aurora", 1)
+    browser.sign_in(team)
+    browser.fill("programmes.promote", id=first.id)
+    assert first.open_offer.agreement is newest

@@ -125,3 +125,12 @@ def test_a_contact_with_a_conflict_does_not_hear_of_the_time(
     browser.fill("programmes.take_interview_time", {"time_id": time.id}, id=application.id)
     readers = session.scalars(select(OutgoingMail.person_id)).all()
     assert (team.id in readers, colleague.id in readers) == (False, True)
+
+
+def test_a_talk_that_was_held_stays_with_who_withdraws(browser, session, invited):
+    [(application, founder), _other] = invited
+    time = session.scalars(select(InterviewTime)).first()
+    time.application_id, time.starts_at = application.id, days(-1)
+    browser.sign_in(founder)
+    browser.fill("programmes.withdraw", id=application.id)
+    assert time.application_id == application.id

@@ -221,3 +221,28 @@ def test_a_correction_is_put_before_no_reviewer_of_another_application(
     browser.fill("programmes.send", {"confirm": "y"}, id=application.id)
     assert case.review.revision.number == 2
     assert other.revision.application_id == other.application_id
+
+
+def test_the_applicant_reads_no_comment_of_a_review_that_was_taken_away(
+    browser, session, make, team, colleague, case
+):
+    case.score("1", "A thin team.")
+    decision = turn_down(browser, session, team, case.application)
+    browser.sign_in(colleague)
+    browser.send("programmes.take_review_away", id=case.review.id)
+    browser.fill("programmes.approve_decision", {}, id=decision.id)
+    browser.send("programmes.publish_decision", id=decision.id)
+    browser.sign_in(make.colleague(case.application.organisation))
+    page = browser.get("programmes.application", id=case.application.id)
+    assert "Sorry." in page.text
+    assert "A thin team." not in page.text
+
+
+def test_who_approves_is_told_of_the_reviews_of_this_stage_alone(
+    browser, session, make, team, colleague, read, case
+):
+    case.score("3")
+    case.application.stage = make.CallStage(call=read.stage.call, position=2)
+    decision = turn_down(browser, session, team, case.application)
+    browser.sign_in(colleague)
+    assert "0 of 2 reviews" in browser.get("programmes.approve_decision", id=decision.id).text

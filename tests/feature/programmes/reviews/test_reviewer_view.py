@@ -158,3 +158,12 @@ def test_a_note_for_the_team_is_not_shown_with_the_scores_of_others(browser, rea
     page = browser.get("programmes.review", id=own.id).text
     assert "What others gave" in page
     assert other.note not in page
+
+
+def test_a_score_that_was_taken_away_is_not_shown_to_the_others(browser, read):
+    read.stage.shows_other_scores = True
+    own, _other, void = read("Alfa", 50.0, 70.0, 10.0)
+    own.independent_since, void.state = days(-2), "void"
+    browser.sign_in(own.reviewer.person)
+    page = browser.get("programmes.review", id=own.id)
+    assert [each.text for each in page.select("#others + .panel strong")] == ["70"]

@@ -1,0 +1,68 @@
+"""A conflict of interest touches what one person did about one application, and no more."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import ConflictOfInterest, DecisionState, Review, ReviewState, StageResult
+from tests.factories.base import days
+from tests.feature.programmes.records import approved
+
+
+@pytest.fixture
+def review(browser, read, team):
+    """A review that is handed in; one of the team is signed in."""
+    browser.sign_in(team)
+    return read("Alfa", 40.0)[0]
+
+
+def uphold(browser, make, application, person):
+    conflict = make.ConflictOfInterest(application=application, person=person)
+    browser.send("programmes.uphold_conflict", id=conflict.id)
+    return conflict
+
+
+def test_an_approval_goes_with_the_conflict_of_who_gave_it(browser, make, review, team, colleague):
+    decision = approved(make, review.application, team, colleague)
+    uphold(browser, make, review.application, colleague)
+    assert decision.state is DecisionState.REVOKED
+
+
+def test_what_others_agreed_and_decided_stays(browser, session, make, review, team, colleague):
+    agreed = {"agreed": "70", "reason": "We all read it."}
+    browser.fill("programmes.agree_on_score", agreed, id=review.application_id)
+    decision = approved(make, review.application, team, colleague)
+    uphold(browser, make, review.application, review.reviewer.person)
+    assert session.scalars(select(StageResult.score)).one() == 70
+    assert decision.state is DecisionState.APPROVED
+
+
+def test_their_reviews_of_other_applications_stay(browser, make, read, review):
+    [other] = read("Beta", 60.0)
+    uphold(browser, make, review.application, review.reviewer.person)
+    assert (review.state, other.state) == (ReviewState.VOID, ReviewState.SUBMITTED)
+
+
+def test_clearing_gives_nothing_back_that_staff_took_away(browser, make, review):
+    browser.send("programmes.take_review_away", id=review.id)
+    conflict = make.ConflictOfInterest(
+        application=review.application, person=review.reviewer.person
+    )
+    browser.send("programmes.clear_conflict", id=conflict.id)
+    assert review.state is ReviewState.VOID
+
+
+def test_the_conflict_of_one_hides_no_tie_of_another(browser, session, make, read, review):
+    application, tied = review.application, read.reviewers[1]
+    make.ConflictOfInterest(application=application, person=review.reviewer.person)
+    make.Affiliation(person=tied.person, organisation=application.organisation, ends_at=days(-30))
+    browser.send("programmes.application_reviews", {"reviewer_id": tied.id}, id=application.id)
+    assert session.scalars(select(Review)).all() == [review]
+    assert tied.person_id in session.scalars(select(ConflictOfInterest.person_id)).all()
+
+
+def test_who_applies_to_another_call_is_no_competitor(browser, session, make, read, review):
+    reviewer = read.reviewers[1]
+    make.Application(organisation=make.Affiliation(person=reviewer.person).organisation)
+    chosen = {"reviewer_id": reviewer.id}
+    browser.send("programmes.application_reviews", chosen, id=review.application_id)
+    assert reviewer.id in session.scalars(select(Review.reviewer_id)).all()
