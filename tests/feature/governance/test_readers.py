@@ -1,0 +1,44 @@
+"""What a seat, a task or a candidacy lets somebody read ends at what is theirs."""
+
+from portal.models import BodyKind, GovernanceAudience
+from tests.factories.base import days
+
+
+def test_who_sees_to_one_resolution_does_not_read_that_of_another(browser, make):
+    own, other = (make.FollowUp(resolution__audience=GovernanceAudience.BODY) for _ in range(2))
+    browser.sign_in(own.owner)
+    browser.get("governance.resolution", id=own.resolution.id)
+    browser.get("governance.resolution", id=other.resolution.id, expect=404)
+
+
+def test_a_seat_that_waits_for_a_successor_is_not_shown_to_another_company(browser, make):
+    board, firm = make.Body(audience=GovernanceAudience.BODY), make.Organisation()
+    seat = make.BodySeat(
+        body=board, organisation=firm, ends_at=days(-1), reason="left", awaits_successor=True
+    )
+    browser.sign_in(make.colleague(make.Organisation()))
+    browser.get("governance.hand_on_seat", id=seat.id, expect=404)
+
+
+def test_who_only_sits_in_a_group_does_not_find_a_request_to_join_it(browser, make):
+    asked = make.SeatRequest(body__kind=BodyKind.WORKING_GROUP)
+    browser.sign_in(make.BodySeat(body=asked.body).person)
+    browser.send("governance.accept_request", id=asked.id, expect=404)
+
+
+def test_the_draft_of_a_vote_is_read_by_who_leads_its_body_alone(browser, make):
+    draft = make.ballot("draft")
+    for role, status in (("chair", 200), ("member", 404)):
+        browser.sign_in(make.BodySeat(body=draft.body, role=role).person)
+        browser.get("governance.ballot", id=draft.id, expect=status)
+
+
+def test_somebody_from_outside_reads_only_the_election_in_which_they_stand(browser, make):
+    election = {"kind": "election", "state": "scheduled", "seats_body_id": make.Body().id}
+    own, other = (
+        make.BallotOption(ballot=make.Ballot(**election), answer="candidate", person=make.Person())
+        for _ in range(2)
+    )
+    browser.sign_in(own.person)
+    browser.get("governance.ballot", id=own.ballot.id)
+    browser.get("governance.ballot", id=other.ballot.id, expect=404)
