@@ -39,6 +39,7 @@ from portal.models import (
     MemberAttendance,
 )
 from portal.platform import audit, jobs
+from portal.platform.cluster import today
 from portal.platform.locks import lock
 from portal.platform.versions import require_version
 
@@ -50,6 +51,7 @@ RESOLVED_THEN = Sentence(
     N_("What was resolved at this meeting has its day, and keeps it. Write the right one into the"
        " minutes.")
 )  # fmt: skip
+DISSOLVED = N_("The body was dissolved on %(day)s. Choose that day or an earlier one.")
 WHY_MISSED = Sentence(N_("Say why it did not take place."))
 TOOK_PLACE = Sentence(N_("Something is written down of this meeting. It took place."))
 WHY_LATE = Sentence(N_("Say why it is called so late. Days of notice: %(days)s."))
@@ -92,6 +94,8 @@ def enter(
     if here := db.session.get(BodyMeeting, key):
         return here
     check_time(facts, is_past=True, now=now)
+    if body.dissolved_on and today(now=facts.starts_at) > body.dissolved_on:
+        raise Mistake("starts_at", Sentence(DISSOLVED, {"day": body.dissolved_on}))
     meeting = BodyMeeting(id=key, body=body, created_at=now, **asdict(facts))
     db.session.add(meeting)
     db.session.flush()

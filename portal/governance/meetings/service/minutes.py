@@ -221,12 +221,20 @@ def pending_approvers(
     Those who have left the body may approve them, and nobody waits for it. Whoever has another
     term or role has not left.
     """
+    return [row for row in still_seated(meeting, there, now=now) if row.approved_number is None]
+
+
+def still_seated(
+    meeting: BodyMeeting, there: Sequence[MeetingAttendance], *, now: datetime
+) -> Sequence[MeetingAttendance]:
+    """Return who was there with a vote and sits in the body today."""
     sit = select(BodySeat.person_id).where(
         BodySeat.body_id == meeting.body_id, *seat_is_held(now=now)
     )
     people = set(db.session.scalars(sit))
-    came = [row for row in there if row.was_there and row.seat.votes]
-    return [row for row in came if row.approved_number is None and row.seat.person_id in people]
+    return [
+        row for row in there if row.was_there and row.seat.votes and row.seat.person_id in people
+    ]
 
 
 def people_to_approve(there: Sequence[MeetingAttendance]) -> Sequence[Person]:
@@ -258,6 +266,15 @@ def is_waited_for(meeting: BodyMeeting, *, now: datetime) -> bool:
     """Tell whether minutes wait for anybody, or for any member."""
     people = pending_approvers(meeting, attendances(meeting), now=now)
     return bool(people) or approval.count_waiting(meeting, now=now) > 0
+
+
+def has_every_approval(meeting: BodyMeeting, *, now: datetime) -> bool:
+    """Tell whether minutes lack no approval. Where all have left, one does not speak for all."""
+    there = attendances(meeting)
+    voters = [row for row in there if row.was_there and row.seat.votes]
+    needed = still_seated(meeting, there, now=now) or voters
+    is_silent = any(row.approved_number is None for row in needed)
+    return not is_silent and approval.count_waiting(meeting, now=now) == 0
 
 
 def own_answers(
@@ -297,7 +314,7 @@ def approve(
         votes = isinstance(row, MemberAttendance) or row.seat.votes
         row.approved_number, row.correction = latest if votes else None, ""
     audit.record(MeetingAction.MINUTES_APPROVED, meeting, actor=actor, now=now)
-    if not is_waited_for(meeting, now=now) and not approval.is_disputed(meeting):
+    if has_every_approval(meeting, now=now) and not approval.is_disputed(meeting):
         MEETING.make("approve", meeting, actor=actor, now=now)
 
 

@@ -318,6 +318,16 @@ def test_who_has_left_reads_and_approves_the_minutes_of_their_last_meeting(
     assert "Approve the minutes" not in browser.get("governance.minutes", id=past_meeting.id).text
 
 
+def test_where_all_have_left_the_first_approval_locks_nobody_out(browser, session, sent, people):
+    for person in people:
+        leave(session, sent, person)
+    for person in people:
+        assert sent.state is BodyMeetingState.MINUTED
+        browser.sign_in(person)
+        browser.send("governance.approve_minutes", id=sent.id)
+    assert sent.state is BodyMeetingState.APPROVED
+
+
 def test_the_office_without_a_seat_corrects_minutes_and_answers_none(
     browser, make, session, sent, eva
 ):

@@ -40,6 +40,15 @@ def test_from_who_came_to_its_minutes(browser, session, board, people, mails):
     browser.get("governance.minutes_document", id=meeting.id)
 
 
+def test_a_dissolved_body_has_met_only_until_then(browser, make, board):
+    board.dissolved_on = days(-20).date()
+    browser.sign_in(make.staff("membership"))
+    too_late, in_time = facts(days(-3)) | BY_PHONE, facts(days(-23)) | BY_PHONE
+    page = browser.fill("governance.enter_meeting", too_late, slug="styret", expect=422)
+    assert "The body was dissolved on" in page.text
+    browser.fill("governance.enter_meeting", in_time, slug="styret")
+
+
 def test_one_that_was_planned_here_and_called_by_phone(browser, session, meeting, kari, mails):
     meeting.state, meeting.called_at = BodyMeetingState.PLANNED, None
     browser.sign_in(kari)
