@@ -281,6 +281,14 @@ class JudgeForm(ReasonInBothLanguages, BlankForm):
         validators=[SHORT],
     )
 
+    @classmethod
+    def about(cls, *subjects: Milestone, **_kwargs: object) -> Self:
+        """Ask no more of a company that has left."""
+        form = cls()
+        if not subjects[0].participation.is_present:
+            form.verdict.choices = form.verdict.choices[:1]
+        return form
+
 
 class DropForm(ReasonInBothLanguages, BlankForm):
     """Why a milestone is given up."""

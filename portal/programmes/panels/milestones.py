@@ -14,7 +14,7 @@ from portal.programmes.rules.cohorts import MILESTONE_NEAR
 from portal.web import panels
 from portal.web.panels import Line, Panel
 
-READ = (N_("Read %(company)s’s milestone"), N_("“%(title)s”, handed in with what shows it."))
+READ = (N_("Read %(company)s’s milestone"), N_("“%(title)s” waits for your answer."))
 MISSED = (
     N_("Missed: %(title)s"),
     N_("It was due on %(due)s. Talk to the programme team, who can open it again."),

@@ -11,6 +11,8 @@ MISSED_AFTER = timedelta(days=7)
 OPEN_MILESTONES = (MilestoneState.PLANNED, MilestoneState.IN_PROGRESS, MilestoneState.SUBMITTED)
 #: Milestones whose words and day may still be changed.
 EDITABLE = (MilestoneState.PLANNED, MilestoneState.IN_PROGRESS)
+#: The moves that settle what was handed in, also once its company has left.
+VERDICTS = frozenset({"achieve", "drop"})
 #: Companies that are in their cohort now.
 PRESENT = (ParticipationState.ONBOARDING, ParticipationState.ACTIVE, ParticipationState.PAUSED)
 #: The states in which the days of its milestones count.

@@ -9,7 +9,7 @@ from portal.aid.wording import in_both
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.models import Actor, Cohort, CohortState, Participation
+from portal.models import Actor, Cohort, CohortState, FigureMoment, Participation
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
@@ -22,8 +22,10 @@ from portal.programmes.queries import cohorts as queries
 from portal.programmes.queries import milestone_templates as template_queries
 from portal.programmes.queries.applications import applicants_to_notify
 from portal.programmes.queries.cohort_companies import people_to_notify
+from portal.programmes.queries.figure_requests import earlier_requests
 from portal.programmes.queries.offers import open_offers_of
 from portal.programmes.rules import cohorts as rules
+from portal.programmes.rules import figure_times as times
 from portal.programmes.service import figure_requests, milestones
 
 FROM_TO = N_("%(first)s to %(last)s")
@@ -118,19 +120,32 @@ def correct_days(
     day, last = today(now=now), place.left_on and (last or place.left_on)
     if reason := rules.without_days(place, today=day):
         raise Refused(reason)
-    before = write_days(place.first_on, place.left_on)
     if (first, last) == (place.first_on, place.left_on):
         return
     latest = max(min(day, place.cohort.ends_on), place.left_on or place.first_on)
-    require_between("joined_on", first, (place.cohort.starts_on, latest))
+    if first == place.first_on and last and last < first:  # it withdrew before the cohort began
+        first = place.joined_on
+    else:
+        require_between("joined_on", first, (place.cohort.starts_on, latest))
     if last:
         require_between("left_on", last, (first, latest))
+    days = {"days": write_days(first, last), "before": write_days(place.first_on, place.left_on)}
     place.joined_on, place.left_on = first, last
-    if last:
-        figure_requests.count_as_end(last, Participation.id == place.id)
-    change = in_both(Sentence(INSTEAD, {"days": write_days(first, last), "before": before}))
-    about = About(organisation_id=place.organisation_id, details=audit.in_both("part", change))
+    details = audit.in_both("part", in_both(Sentence(INSTEAD, days)))
+    about = About(organisation_id=place.organisation_id, details=details)
     audit.record(CohortAction.DAYS_CORRECTED, place, actor=actor, now=now, about=about)
+    if last:
+        move_end(place, last, actor=actor, now=now)
+
+
+def move_end(place: Participation, last: date, *, actor: Actor, now: datetime) -> None:
+    """Let a company's figures of the end be about its last day, while that can still be asked."""
+    ends = [each.as_of for each in earlier_requests(place) if each.moment is FigureMoment.END]
+    is_recent = last > today(now=now) - times.STILL_ASKED
+    if ends and is_recent and last - ends[-1] > times.ANSWER_WITHIN:
+        figure_requests.count_as_during(place, actor=actor, now=now)
+    else:
+        figure_requests.count_as_end(last, Participation.id == place.id)
 
 
 def require_between(field: str, day: date, limits: tuple[date, date]) -> None:

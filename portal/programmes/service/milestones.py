@@ -343,12 +343,13 @@ def remind(milestone: Milestone, *, actor: Actor, now: datetime) -> bool:
 
 
 def make_move(name: str, milestone: Milestone, *, actor: Actor, now: datetime) -> Step:
-    """Move a milestone of a company that is still in its cohort."""
+    """Move a milestone; of a company that has left, only what it handed in is still judged."""
     with db.session.no_autoflush:  # do not flush the input before the permission check
         if not db.session.is_modified(milestone):
             lock(milestone)
         step = MILESTONE.make(name, milestone, actor=actor, now=now)
-        if reason := cohort_rules.not_in_cohort(milestone.participation):
+        is_verdict = step.before is MilestoneState.SUBMITTED and name in cohort_rules.VERDICTS
+        if not is_verdict and (reason := cohort_rules.not_in_cohort(milestone.participation)):
             raise Refused(reason)
     return step
 

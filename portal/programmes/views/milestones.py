@@ -47,10 +47,12 @@ def milestone(milestone: Milestone) -> ResponseReturnValue:
     moves = {move.name for move in MILESTONE.open_to(milestone, actor=actor)}
     if cohort_rules.not_overdue(milestone, now=request_time()):
         moves.discard("miss")
+    if not present:
+        moves &= cohort_rules.VERDICTS if "achieve" in moves else set()
     return render_template(
         "programmes/cohorts/milestone.html",
         milestone=milestone,
-        moves=moves if present else set(),
+        moves=moves,
         editable=present and not cohort_rules.not_editable(milestone),
         works_towards=policy.works_towards(actor, milestone),
         timeline=audit.timeline(milestone, mark, internal=policy.judges(actor, milestone)),

@@ -70,6 +70,25 @@ def test_what_was_asked_since_its_true_last_day_is_about_its_end(browser, make, 
     assert asked.moment is FigureMoment.END
 
 
+def test_a_last_day_that_was_typed_too_early_is_asked_about_once_it_is_right(
+    browser, session, run_jobs, left
+):
+    browser.fill(PAGE, {"left_on": "2026-05-10"}, id=left.id)
+    run_jobs()
+    browser.fill(PAGE, {"left_on": "2026-06-10"}, id=left.id)
+    run_jobs()
+    ends = select(FigureRequest.as_of).filter_by(moment=FigureMoment.END)
+    assert session.scalars(ends).all() == [date(2026, 6, 10)]
+
+
+def test_one_that_had_its_place_before_the_cohort_can_have_left_before_it(browser, left):
+    left.joined_on = date(2026, 2, 20)
+    page = browser.fill(PAGE, {"left_on": "2026-02-19"}, id=left.id, expect=422)
+    assert "Choose a day from 20 February 2026" in page.text
+    browser.fill(PAGE, {"left_on": "2026-02-25"}, id=left.id)
+    assert (left.joined_on, left.left_on) == (date(2026, 2, 20), date(2026, 2, 25))
+
+
 def test_a_slip_in_the_year_of_a_cohort_is_put_right_for_its_companies(browser, cohort, left):
     cohort.created_at, left.joined_on = datetime(2026, 3, 1, tzinfo=UTC), cohort.starts_on
     for year in (2025, 2026):

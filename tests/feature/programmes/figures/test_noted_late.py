@@ -40,3 +40,24 @@ def test_more_time_to_answer_moves_no_request(make, place, report_of, asked_on, 
     )  # fmt: skip
     reports = report_of("2026-01-01", "2026-12-31"), report_of("2027-01-01", "2027-01-27")
     assert [each["answers.asked"] for each in reports] == in_years
+
+
+@pytest.mark.parametrize(
+    ("page", "answers", "state"),
+    [
+        ("programmes.judge_milestone", {"verdict": "achieved"}, "achieved"),
+        ("programmes.drop_milestone", {"reason": "It shows nothing."}, "dropped"),
+    ],
+)
+def test_what_was_handed_in_is_judged_after_its_company_has_left(
+    browser, make, team, place, page, answers, state
+):
+    handed_in = make.Milestone(participation=place, state="submitted", evidence="A contract.")
+    planned = make.Milestone(participation=place)
+    browser.sign_in(team)
+    browser.fill("programmes.leave_cohort", {"reason": "No time."}, id=place.id)
+    assert "Read and answer" in browser.get("programmes.milestone", id=handed_in.id).text
+    assert "ask for more" not in browser.get("programmes.judge_milestone", id=handed_in.id).text
+    browser.fill(page, answers, id=handed_in.id)
+    assert handed_in.state == state
+    browser.send("programmes.drop_milestone", {"reason": "Gone."}, id=planned.id, expect=409)

@@ -61,4 +61,5 @@ def test_one_that_was_held_is_written_down_after_the_end(
     browser.fill("mentors.report", {"outcome": "held"}, id=met.id)
     browser.sign_in(founder)
     browser.press("mentors.session", "Yes, we met", id=met.id)
-    assert "1 of" in browser.get("mentors.mentoring", id=mentoring.id).aside.text
+    link = browser.get("programmes.participation", id=place.id).aside.find("a", string=ola.name)
+    assert "1 of" in browser.open("GET", link["href"]).aside.text
