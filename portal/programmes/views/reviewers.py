@@ -73,7 +73,11 @@ def remind_reviewers(stage: CallStage) -> ResponseReturnValue:
         text = ngettext("We wrote to %(num)s reviewer.", "We wrote to %(num)s reviewers.", number)
         flash(text, "good")
     else:
-        flash(_("Everybody who owes something was reminded today already."))
+        flash(
+            _(
+                "Nobody was written to: whoever owes something was reminded today, or cannot sign in."
+            )
+        )
     return redirect(url_for(".reviewers", id=stage.id))
 
 

@@ -218,10 +218,13 @@ def pending_approvers(
 ) -> Sequence[MeetingAttendance]:
     """Return for whom minutes wait: who was there with a vote, and has not approved them.
 
-    Those who have left the body may approve them, and nobody waits for it. Whoever has another
-    term or role has not left.
+    Those who have left the body may approve them, and nobody waits for it unless all have left.
+    Whoever has another term or role has not left.
     """
-    return [row for row in still_seated(meeting, there, now=now) if row.approved_number is None]
+    asked = still_seated(meeting, there, now=now)
+    if not asked and not of_members(meeting):
+        asked = [row for row in there if row.was_there and row.seat.votes]
+    return [row for row in asked if row.approved_number is None]
 
 
 def still_seated(
@@ -268,13 +271,10 @@ def is_waited_for(meeting: BodyMeeting, *, now: datetime) -> bool:
     return bool(people) or approval.count_waiting(meeting, now=now) > 0
 
 
-def has_every_approval(meeting: BodyMeeting, *, now: datetime) -> bool:
-    """Tell whether minutes lack no approval. Where all have left, one does not speak for all."""
-    there = attendances(meeting)
-    voters = [row for row in there if row.was_there and row.seat.votes]
-    needed = still_seated(meeting, there, now=now) or voters
-    is_silent = any(row.approved_number is None for row in needed)
-    return not is_silent and approval.count_waiting(meeting, now=now) == 0
+def is_deserted(meeting: BodyMeeting, *, now: datetime) -> bool:
+    """Tell whether nobody who was there with a vote, and no such member, belongs to it still."""
+    seated = still_seated(meeting, attendances(meeting), now=now)
+    return not seated and approval.count_waiting(meeting, now=now) == 0
 
 
 def own_answers(
@@ -314,7 +314,7 @@ def approve(
         votes = isinstance(row, MemberAttendance) or row.seat.votes
         row.approved_number, row.correction = latest if votes else None, ""
     audit.record(MeetingAction.MINUTES_APPROVED, meeting, actor=actor, now=now)
-    if has_every_approval(meeting, now=now) and not approval.is_disputed(meeting):
+    if not is_waited_for(meeting, now=now) and not approval.is_disputed(meeting):
         MEETING.make("approve", meeting, actor=actor, now=now)
 
 

@@ -87,7 +87,7 @@ def send_minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     """Send the minutes to those who were there."""
     now = request_time()
     service.send(meeting, actor=current_actor(), now=now)
-    if service.is_waited_for(meeting, now=now):
+    if not service.is_deserted(meeting, now=now):
         flash(_("The minutes are sent. Those who were there approve them."), "good")
     else:
         flash(_("The minutes are kept. Nobody who was there with a vote sits here any more: you can"

@@ -324,6 +324,7 @@ def test_where_all_have_left_the_first_approval_locks_nobody_out(browser, sessio
     for person in people:
         assert sent.state is BodyMeetingState.MINUTED
         browser.sign_in(person)
+        assert "Have not approved yet" in browser.get("governance.minutes", id=sent.id).text
         browser.send("governance.approve_minutes", id=sent.id)
     assert sent.state is BodyMeetingState.APPROVED
 
