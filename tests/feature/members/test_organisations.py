@@ -123,6 +123,16 @@ def test_a_number_that_is_here_leads_to_asking(browser, session, make, founder, 
     assert session.scalar(select(func.count()).select_from(Organisation)) == 1
 
 
+@pytest.mark.parametrize("ended", [RequestState.DECLINED, RequestState.WITHDRAWN])
+def test_whose_request_has_ended_can_ask_to_join_again(browser, session, make, founder, ended):
+    there = make.Organisation(number_kind=NumberKind.NORWEGIAN, number="923609016")
+    make.JoinRequest(
+        organisation=there, person=founder, state=ended, answered_at=founder.created_at
+    )
+    send(browser, begin(browser), {"message": "I work here now"})
+    assert set(session.scalars(select(JoinRequest.state))) == {ended, RequestState.OPEN}
+
+
 def test_who_asked_to_join_reads_that_it_waits(browser, make):
     row = make.JoinRequest(organisation=make.Organisation(display_name="Fjordlyd"))
     browser.sign_in(row.person)

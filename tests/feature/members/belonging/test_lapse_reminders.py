@@ -54,3 +54,14 @@ def test_members_that_left_at_new_year_keep_nobody_from_being_reminded(
     for _ in range(2):
         on("2026-02-16")
     assert len(letters(chair.email)) == 1
+
+
+def test_members_that_were_renewed_keep_nobody_from_being_reminded(
+    make, member, on, letters, monkeypatch
+):
+    monkeypatch.setattr(lapse_reminders, "MOST", 1)
+    last_year = ("2025-01-01", "2026-01-01")
+    member(last_year, ("2026-01-01", "2027-01-01"), number=1)
+    chair = make.colleague(member(last_year, number=2).organisation, "representative")
+    on("2026-02-16")
+    assert len(letters(chair.email)) == 1

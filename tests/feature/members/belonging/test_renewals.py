@@ -359,3 +359,27 @@ def test_who_leaves_a_member_out_stays_on_the_page(browser, member, begun, work)
     browser.press("members.renewal_run", "Renew 27 members", id=run.id)
     work()
     assert not browser.get("members.renewal_run", id=run.id, show="renew").select("tbody tr")
+
+
+def test_a_run_takes_who_is_on_the_last_day_of_grace_and_not_who_has_lapsed(session, member, begun):
+    member(("2025-09-11", "2026-09-11"), number=1)  # which lapses today
+    member(("2025-09-12", "2026-09-12"), number=2)
+    begun(last_from="2026-09-01")
+    assert session.scalars(select(RenewalLine.number)).all() == [2]
+
+
+@pytest.mark.parametrize("change", ["suspended", "unconfirmed"])
+def test_who_is_suspended_or_unconfirmed_since_the_preview_is_not_renewed(
+    session, browser, member, begun, work, change
+):
+    row = member(YEAR)
+    run = begun()
+    if change == "suspended":
+        row.suspended_from = date(2026, 11, 10)
+    else:
+        row.organisation.confirmed_at = None
+    browser.press("members.renewal_run", "Renew 1 member", id=run.id)
+    work()
+    session.expire_all()
+    assert session.scalar(select(RenewalLine.outcome)) is RenewalOutcome.SKIPPED
+    assert len(row.periods) == 1
