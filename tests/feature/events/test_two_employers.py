@@ -144,3 +144,17 @@ def test_registering_again_takes_the_address_of_today_and_leaves_one_entry(
     with app.app_context():
         entries = [(each.email, each.state) for each in places_of(id, now=days(0))]
     assert entries == [(address, DelegateState.CONFIRMED)]
+
+
+def test_leaving_one_company_she_keeps_the_place_that_the_other_booked(browser, session, make):
+    first, second = make.Organisation(), make.Organisation()
+    boss, kari = make.colleague(first), make.colleague(first, "member")
+    make.Affiliation(person=kari, organisation=second, role="member")
+    places = [
+        make.delegate(make.ticket(make.Event(), 9), organisation=firm, person=kari)
+        for firm in (first, second)
+    ]
+    role = session.scalar(select(Affiliation).filter_by(person_id=kari.id, organisation=first))
+    browser.sign_in(boss)
+    browser.fill("members.end_affiliation", slug=first.slug, id=role.id)
+    assert [place.person_id for place in places] == [None, kari.id]

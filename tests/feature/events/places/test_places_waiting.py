@@ -265,3 +265,51 @@ def test_who_is_offered_a_place_reads_its_last_day_when_the_event_moves(
     text = session.scalars(letters.order_by(OutgoingMail.id.desc())).first()
     assert "Strike" in text
     assert "You have not answered yet." in text
+
+
+def test_who_waits_for_other_places_does_not_count_in_a_position(
+    actions, full, make, event, company, coordinator, app
+):
+    _ida, siv = actions.register(
+        make.ticket(event, 1), "Ida Lie", "Siv Aas", by=coordinator, organisation=company
+    )
+    assert actions.states(siv) == ["waitlisted"]
+    assert standing(app, siv)[0] == 1
+
+
+def test_who_is_approved_queues_up_behind_those_who_wait_for_a_free_place(
+    actions, full, event, company, coordinator, staff
+):
+    event.promotion_paused = event.needs_approval = True
+    actions(delegates.withdraw, full[0], by=coordinator)
+    [ida] = actions.register(full[0].ticket, "Ida Lie", by=coordinator, organisation=company)
+    actions(delegates.approve, ida, by=staff)
+    assert (actions.states(ida), ida.waiting_number) == (["waitlisted"], 3)
+
+
+def test_an_event_that_is_moved_leaves_the_offers_of_another_as_long_as_they_were(
+    actions, full, make, event, coordinator, staff, session
+):
+    event.offer_hours = 24 * 365
+    actions(delegates.withdraw, full[0], by=coordinator)
+    other = make.Event()
+    same = {name: getattr(other, name) for name in ("starts_at", "zone", "place", "country")}
+    to = Relocation(ends_at=event.ends_at - timedelta(days=2), **same)
+    actions(events.move_event, other, to, reason="Strike", version=other.version, by=staff)
+    session.refresh(full[1])
+    assert full[1].offer_expires_at == event.ends_at
+
+
+def test_an_event_that_is_cancelled_leaves_the_people_of_another(actions, full, make, staff):
+    actions(events.cancel_event, make.Event(), reason="The hall is closed", by=staff)
+    assert actions.states(*full) == ["confirmed", "waitlisted", "waitlisted"]
+
+
+def test_registering_for_one_event_ends_no_offer_at_another(
+    actions, full, make, company, coordinator
+):
+    actions(delegates.withdraw, full[0], by=coordinator)
+    after = full[1].offer_expires_at + timedelta(hours=1)
+    elsewhere = make.ticket(make.Event(), 1)
+    actions.register(elsewhere, "Ida Lie", by=coordinator, organisation=company, now=after)
+    assert actions.states(*full) == ["withdrawn", "offered", "waitlisted"]
