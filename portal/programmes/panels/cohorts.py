@@ -1,4 +1,4 @@
-"""What whoever runs a cohort finds on their desk: a line for each cause, however many companies."""
+"""Cohorts on the pages of others: on a desk a line for each cause, however many companies."""
 
 from collections.abc import Iterable
 from datetime import datetime, time
@@ -6,13 +6,14 @@ from zoneinfo import ZoneInfo
 
 from portal.core.hooks import hook_into
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.models import Actor, ResultRow
+from portal.models import Actor, Organisation, ResultRow
 from portal.platform import language
 from portal.programmes import policy
 from portal.programmes.queries.cohort_companies import Cause, causes_of_manager
+from portal.programmes.queries.cohorts import places_of
 from portal.programmes.rules.cohort_needs import Need
 from portal.web import panels
-from portal.web.panels import Line
+from portal.web.panels import Line, Panel
 
 #: What is said of one company, of several, and what to do.
 CAUSES = {
@@ -44,8 +45,21 @@ ATTENDANCE = (
 
 
 def init_app() -> None:
-    """Put the lines on the desk."""
+    """Put the lines on the desk, and a company's cohorts on its own page."""
     hook_into(panels.DESK, task_lines)
+    hook_into(panels.OWN_ORGANISATION, places_of_organisation)
+
+
+def places_of_organisation(
+    organisation: Organisation, *, actor: Actor | None, now: datetime
+) -> Panel | None:
+    """Lead its own people to a company's places, also ended ones; staff come by the cohort."""
+    places = (
+        places_of(organisation, actor=actor) if actor and actor.belongs_to(organisation.id) else ()
+    )
+    if not places:
+        return None
+    return Panel(template="programmes/panels/places.html", rank=40, context={"places": places})
 
 
 def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:

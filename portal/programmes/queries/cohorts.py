@@ -122,6 +122,18 @@ def participation(id: UUID, *, actor: Actor) -> Participation:
     return present(db.session.scalar(statement.options(*with_cohort_and_company())))
 
 
+def places_of(organisation: Organisation, *, actor: Actor) -> Sequence[ResultRow]:
+    """Return how a company takes or took part in cohorts, the latest first."""
+    statement = (
+        Participation.visible_to(actor)
+        .with_only_columns(Participation.id, Participation.state, Cohort.name_en, Cohort.name_nb)
+        .join(Participation.cohort)
+        .where(Participation.organisation_id == organisation.id)
+        .order_by(Cohort.starts_on.desc(), Participation.id)
+    )
+    return db.session.execute(statement.limit(50)).all()
+
+
 def why_it_joined(participation: Participation) -> str:
     """Return why a company was taken in without an application; its row says why it ended."""
     statement = select(AuditEvent.note).where(

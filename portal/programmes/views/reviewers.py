@@ -73,11 +73,7 @@ def remind_reviewers(stage: CallStage) -> ResponseReturnValue:
         text = ngettext("We wrote to %(num)s reviewer.", "We wrote to %(num)s reviewers.", number)
         flash(text, "good")
     else:
-        flash(
-            _(
-                "Nobody was written to: whoever owes something was reminded today, or cannot sign in."
-            )
-        )
+        flash(_("Whoever owes something was reminded today already, or cannot sign in."))
     return redirect(url_for(".reviewers", id=stage.id))
 
 

@@ -52,10 +52,12 @@ class SeatShown:
     deputy_of: str | None
 
 
-def bodies(*, actor: Actor | None) -> Sequence[Body]:
+def bodies(*, actor: Actor | None, with_dissolved: bool = False) -> Sequence[Body]:
     """List the bodies that a visitor may read of, boards first."""
-    query = Body.visible_to(actor).where(Body.dissolved_on.is_(None)).limit(MOST)
-    rows = db.session.scalars(query.order_by(Body.id)).all()
+    query = Body.visible_to(actor).order_by(Body.dissolved_on.desc().nulls_first(), Body.id)
+    if not with_dissolved:
+        query = query.where(Body.dissolved_on.is_(None))
+    rows = db.session.scalars(query.limit(MOST)).all()
     return sorted(rows, key=lambda body: KINDS[body.kind])
 
 

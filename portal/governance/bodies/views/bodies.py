@@ -32,7 +32,7 @@ def bodies() -> ResponseReturnValue:
     actor = find_actor_if_known()
     return render_template(
         "governance/bodies/bodies.html",
-        bodies=queries.bodies(actor=actor),
+        bodies=queries.bodies(actor=actor, with_dissolved=True),
         own=set(actor.body_ids) if actor else set(),
         office=actor is not None and policy.office(actor),
     )

@@ -348,7 +348,8 @@ def test_a_dissolved_board_gives_no_rights_and_stays_to_be_read(office, browser,
         "Your seat in “The board” has ended", "Your request for a seat in “The board”",
     }  # fmt: skip
     assert "Dissolved on" in office.get("governance.body", slug="board").text
-    assert "The board" not in office.get("governance.bodies").text
+    [link] = office.get("governance.bodies").select("main a[href='/boards/board']")
+    assert link.find_parent("details").summary.text == "Dissolved boards and groups"
     browser.sign_in(seat.person)
     browser.get("governance.body", slug="board", expect=404)
 
