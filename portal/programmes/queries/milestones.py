@@ -154,7 +154,7 @@ def select_milestones_on_desk(actor: Actor, *, now: datetime) -> AnySelect | Non
     near = and_(Milestone.state.in_(EDITABLE), due, Participation.state.in_(AT_WORK))
     parts = []
     if actor.organisation_ids:
-        parts.append(select_waiting(mine, or_(missed, near)))
+        parts.append(select_waiting(mine, Participation.state.in_(PRESENT), or_(missed, near)))
     if actor.works_on(StaffRole.PROGRAMMES):
         to_read = Milestone.state == MilestoneState.SUBMITTED
         parts.append(select_waiting(~mine, to_read))
@@ -166,7 +166,7 @@ def select_milestones_on_desk(actor: Actor, *, now: datetime) -> AnySelect | Non
 
 
 def select_waiting(*conditions: ColumnElement[bool]) -> AnySelect:
-    """Select milestones of companies that take part, as desks show them."""
+    """Select milestones as desks show them."""
     return (
         select(
             Milestone.id, Milestone.title, Milestone.state.label("milestone_state"),
@@ -174,5 +174,5 @@ def select_waiting(*conditions: ColumnElement[bool]) -> AnySelect:
         )
         .join(Milestone.participation)
         .join(Participation.organisation)
-        .where(*conditions, Participation.state.in_(PRESENT))
+        .where(*conditions)
     )  # fmt: skip

@@ -110,7 +110,7 @@ def move_company_days(
 def correct_days(
     place: Participation, first: date, last: date | None, *, actor: Actor, now: datetime
 ) -> None:
-    """Correct from when to when a company takes part. What it was asked and given keeps its days.
+    """Correct from when to when a company takes part. What it told and was given keeps its days.
 
     One that is still there has no last day.
     """
@@ -123,8 +123,8 @@ def correct_days(
     if (first, last) == (place.first_on, place.left_on):
         return
     latest = max(min(day, place.cohort.ends_on), place.left_on or place.first_on)
-    if first == place.first_on and last and last < first:  # it withdrew before the cohort began
-        first = place.joined_on
+    if last and last < place.first_on and first in {place.first_on, place.joined_on}:
+        first = place.joined_on  # it withdrew before the cohort began
     else:
         require_between("joined_on", first, (place.cohort.starts_on, latest))
     if last:
@@ -140,12 +140,15 @@ def correct_days(
 
 def move_end(place: Participation, last: date, *, actor: Actor, now: datetime) -> None:
     """Let a company's figures of the end be about its last day, while that can still be asked."""
-    ends = [each.as_of for each in earlier_requests(place) if each.moment is FigureMoment.END]
-    is_recent = last > today(now=now) - times.STILL_ASKED
-    if ends and is_recent and last - ends[-1] > times.ANSWER_WITHIN:
-        figure_requests.count_as_during(place, actor=actor, now=now)
-    else:
-        figure_requests.count_as_end(last, Participation.id == place.id)
+    earlier = earlier_requests(place)
+    is_gone = any(each.fate in times.OVER for each in earlier)
+    if not is_gone and last > today(now=now) - times.STILL_ASKED:
+        ends = [each.as_of for each in earlier if each.moment is FigureMoment.END]
+        if ends and ends[-1] < last - times.ANSWER_WITHIN:
+            figure_requests.count_as_during(place, actor=actor, now=now)
+            return
+        figure_requests.withdraw_after(last + times.ANSWER_WITHIN, place, actor=actor, now=now)
+    figure_requests.count_as_end(last, Participation.id == place.id)
 
 
 def require_between(field: str, day: date, limits: tuple[date, date]) -> None:

@@ -382,6 +382,17 @@ def count_as_end(last_day: date, *whose: ColumnElement[bool]) -> None:
         request.moment, request.months = FigureMoment.END, 0
 
 
+def withdraw_after(day: date, place: Participation, *, actor: Actor, now: datetime) -> None:
+    """Take back what a company is still asked about later days."""
+    requests = select(FigureRequest).where(
+        FigureRequest.participation_id == place.id,
+        FigureRequest.state.in_(queries.UNANSWERED),
+        FigureRequest.as_of > day,
+    )
+    for request in db.session.scalars(requests.order_by(FigureRequest.id).with_for_update()).all():
+        withdraw(request, actor=actor, now=now)
+
+
 def withdraw_early_starts(cohort: Cohort, *, actor: Actor, now: datetime) -> None:
     """Take back what is still asked about a start that lies before a cohort's new first day.
 

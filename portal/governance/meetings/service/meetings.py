@@ -51,7 +51,7 @@ RESOLVED_THEN = Sentence(
     N_("What was resolved at this meeting has its day, and keeps it. Write the right one into the"
        " minutes.")
 )  # fmt: skip
-DISSOLVED = N_("The body was dissolved on %(day)s. Choose that day or an earlier one.")
+DISSOLVED = N_("The body was dissolved on %(day)s. It can have met only until then.")
 WHY_MISSED = Sentence(N_("Say why it did not take place."))
 TOOK_PLACE = Sentence(N_("Something is written down of this meeting. It took place."))
 WHY_LATE = Sentence(N_("Say why it is called so late. Days of notice: %(days)s."))
@@ -94,8 +94,8 @@ def enter(
     if here := db.session.get(BodyMeeting, key):
         return here
     check_time(facts, is_past=True, now=now)
-    if body.dissolved_on and today(now=facts.starts_at) > body.dissolved_on:
-        raise Mistake("starts_at", Sentence(DISSOLVED, {"day": body.dissolved_on}))
+    if reason := why_not_then(body, facts.starts_at):
+        raise Mistake("starts_at", reason)
     meeting = BodyMeeting(id=key, body=body, created_at=now, **asdict(facts))
     db.session.add(meeting)
     db.session.flush()
@@ -106,10 +106,18 @@ def enter(
 def enter_call(meeting: BodyMeeting, call_note: str, *, actor: Actor, now: datetime) -> None:
     """Say how people were called to a meeting that was held. The portal writes to nobody."""
     lock(meeting)
+    if reason := why_not_then(meeting.body, meeting.starts_at):
+        raise Refused(reason)
     with db.session.no_autoflush:  # a meeting that was called says how
         MEETING.make("enter_call", meeting, actor=actor, now=now)
         meeting.called_elsewhere, meeting.changed_at = call_note, now
     audit.record(MeetingAction.CALL_ENTERED, meeting, actor=actor, now=now)
+
+
+def why_not_then(body: Body, starts_at: datetime) -> Sentence | None:
+    """Say that a body was dissolved before the day of a meeting, if it was."""
+    is_after = body.dissolved_on and today(now=starts_at) > body.dissolved_on
+    return Sentence(DISSOLVED, {"day": body.dissolved_on}) if is_after else None
 
 
 def check_time(facts: MeetingFacts, *, is_past: bool, now: datetime) -> None:
@@ -169,6 +177,8 @@ def correct_entry(
     moved = facts.starts_at != meeting.starts_at
     if moved and queries.resolutions_of([item.id for item in meeting.items]):
         raise Mistake("starts_at", RESOLVED_THEN)
+    if moved and (reason := why_not_then(meeting.body, facts.starts_at)):
+        raise Mistake("starts_at", reason)
     for name, value in asdict(facts).items():
         setattr(meeting, name, value)
     meeting.called_elsewhere, meeting.changed_at = call_note, now

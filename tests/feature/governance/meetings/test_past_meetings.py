@@ -40,13 +40,17 @@ def test_from_who_came_to_its_minutes(browser, session, board, people, mails):
     browser.get("governance.minutes_document", id=meeting.id)
 
 
-def test_a_dissolved_body_has_met_only_until_then(browser, make, board):
+def test_a_dissolved_body_has_met_only_until_then(browser, session, make, board):
     board.dissolved_on = days(-20).date()
     browser.sign_in(make.staff("membership"))
     too_late, in_time = facts(days(-3)) | BY_PHONE, facts(days(-23)) | BY_PHONE
     page = browser.fill("governance.enter_meeting", too_late, slug="styret", expect=422)
     assert "The body was dissolved on" in page.text
     browser.fill("governance.enter_meeting", in_time, slug="styret")
+    entered = session.scalars(select(BodyMeeting)).one()
+    browser.fill("governance.edit_meeting", too_late, id=entered.id, expect=422)
+    planned = make.BodyMeeting(body=board, starts_at=days(-3), state="planned", called_at=None)
+    browser.fill("governance.enter_call", BY_PHONE, id=planned.id, expect=409)
 
 
 def test_one_that_was_planned_here_and_called_by_phone(browser, session, meeting, kari, mails):

@@ -5,7 +5,9 @@ from datetime import UTC, date, datetime
 import pytest
 from sqlalchemy import select
 
-from portal.models import FigureMoment, FigureRequest
+from portal.core import clock
+from portal.models import FigureMoment, FigureRequest, FigureRequestState
+from portal.programmes.queries.portfolio_scope import is_withdrawn
 
 PAGE = "programmes.correct_days"
 
@@ -70,22 +72,44 @@ def test_what_was_asked_since_its_true_last_day_is_about_its_end(browser, make, 
     assert asked.moment is FigureMoment.END
 
 
-def test_a_last_day_that_was_typed_too_early_is_asked_about_once_it_is_right(
-    browser, session, run_jobs, left
-):
-    browser.fill(PAGE, {"left_on": "2026-05-10"}, id=left.id)
-    run_jobs()
-    browser.fill(PAGE, {"left_on": "2026-06-10"}, id=left.id)
-    run_jobs()
-    ends = select(FigureRequest.as_of).filter_by(moment=FigureMoment.END)
-    assert session.scalars(ends).all() == [date(2026, 6, 10)]
+@pytest.fixture
+def ends_after(browser, session, run_jobs, left):
+    """Correct the last day, and return the requests about the end that stand then."""
+
+    def correct(day):
+        browser.fill(PAGE, {"left_on": day}, id=left.id)
+        for _hour in range(2):
+            run_jobs()
+        ends = select(FigureRequest).filter_by(moment=FigureMoment.END).where(~is_withdrawn())
+        return session.scalars(ends).all()
+
+    return correct
+
+
+@pytest.mark.both_databases
+def test_the_company_is_asked_about_the_last_day_that_counts(ends_after):
+    for day in ("2026-06-10", "2026-05-10", "2026-06-10"):
+        assert [str(each.as_of) for each in ends_after(day)] == [day]
+
+
+def test_what_it_told_of_its_end_outlasts_a_slip(ends_after):
+    [told] = ends_after("2026-05-10")
+    told.state, told.answered_at = FigureRequestState.ANSWERED, clock.now()
+    assert told not in ends_after("2026-06-10")
+    assert ends_after("2026-05-10") == [told]
+
+
+def test_one_that_was_sold_keeps_its_figures_of_the_end(ends_after):
+    [told] = ends_after("2026-05-10")
+    told.state, told.answered_at, told.fate = FigureRequestState.ANSWERED, clock.now(), "sold"
+    assert ends_after("2026-06-10") == [told]
 
 
 def test_one_that_had_its_place_before_the_cohort_can_have_left_before_it(browser, left):
     left.joined_on = date(2026, 2, 20)
     page = browser.fill(PAGE, {"left_on": "2026-02-19"}, id=left.id, expect=422)
     assert "Choose a day from 20 February 2026" in page.text
-    browser.fill(PAGE, {"left_on": "2026-02-25"}, id=left.id)
+    browser.fill(PAGE, {"joined_on": "2026-02-20", "left_on": "2026-02-25"}, id=left.id)
     assert (left.joined_on, left.left_on) == (date(2026, 2, 20), date(2026, 2, 25))
 
 

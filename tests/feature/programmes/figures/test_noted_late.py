@@ -56,6 +56,7 @@ def test_what_was_handed_in_is_judged_after_its_company_has_left(
     planned = make.Milestone(participation=place)
     browser.sign_in(team)
     browser.fill("programmes.leave_cohort", {"reason": "No time."}, id=place.id)
+    assert handed_in.title in browser.get("site.desk").text
     assert "Read and answer" in browser.get("programmes.milestone", id=handed_in.id).text
     assert "ask for more" not in browser.get("programmes.judge_milestone", id=handed_in.id).text
     browser.fill(page, answers, id=handed_in.id)
