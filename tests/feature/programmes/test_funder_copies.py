@@ -299,7 +299,7 @@ def test_who_was_not_reached_or_was_let_off_has_not_answered(
     ]  # fmt: skip
     page = browser.get("programmes.funder_report", id=report.id)
     lines = page.select("[aria-labelledby=answers] tbody tr")
-    assert [(line.td.text, line.select("td")[-1].text) for line in lines] == [
+    assert [(line.th.text, line.select("td")[-1].text) for line in lines] == [
         ("Ask", "Answered"), ("Bjork", "Accepted"), ("Cedar", "Accepted"), ("Dun", "Closed down"),
         ("Ask", "Not answered"), ("Bjork", "Asked back"), ("Cedar", "Not needed"),
         ("Dun", "Not reached"), ("Ask", "Not reached"),
