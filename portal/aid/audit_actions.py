@@ -13,6 +13,7 @@ class AidAction(AuditAction):
     TAKEN_BACK = "aid.taken_back", N_("Aid taken back")
     HISTORY_CONFIRMED = "aid.history_confirmed", N_("Earlier aid is known")
     HISTORY_REOPENED = "aid.history_reopened", N_("Earlier aid is not known after all")
+    LISTED = "aid.listed", N_("Earlier aid listed for the public register")
     REGISTERED = "aid.registered", N_("Aid entered in the public register")
     NOT_REGISTERED = "aid.not_registered", N_("Aid not entered in the public register after all")
     INDUSTRY_CORRECTED = "aid.industry_corrected", N_("Industry code corrected")

@@ -36,6 +36,11 @@ def takes_back(actor: Actor, entry: AidEntry) -> bool:
     return enters(actor, entry.organisation)
 
 
+def lists_for_register(actor: Actor, entry: AidEntry) -> bool:
+    """The programme team, except for an organisation of their own."""
+    return enters(actor, entry.organisation)
+
+
 def registers(actor: Actor, notice: AidNotice) -> bool:
     """The programme team, except for an organisation of their own."""
     return enters(actor, notice.entry.organisation)

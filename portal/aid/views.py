@@ -128,8 +128,8 @@ def enter_earlier(organisation: Organisation, form: FormerPlaceForm) -> Response
     if form.amount.data and not form.grantor.data:
         flash(
             _(
-                "Aid that is entered afterwards gets no letter and no line for the public register."
-                " If it is missing there, report it yourself."
+                "No letter is sent of aid that is entered afterwards. If it is missing in the"
+                " public register, press “List for the register” at its line."
             ),
             "info",
         )
@@ -250,6 +250,15 @@ def take_back(entry: AidEntry, form: TakeBackForm) -> ResponseReturnValue:
     )  # fmt: skip
     flash(_("Taken back. Both lines stay in the ledger."))
     return back_to(entry.organisation)
+
+
+@bp.post("/entries/<uuid:id>/to-register")
+@allows(policy.lists_for_register, on=accounts.own_grant, form=Form)
+def list_for_register(entry: AidEntry, form: Form) -> ResponseReturnValue:
+    """List aid that was entered later for the public register."""
+    ledger.list_for_register(entry, actor=current_actor(), now=request_time())
+    flash(_("It stands on the list for the public register."))
+    return redirect(url_for(".index"))
 
 
 @bp.route("/entries/<uuid:id>/registered", methods=["GET", "POST"], endpoint="registered")

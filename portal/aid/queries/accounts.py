@@ -167,7 +167,7 @@ def entries(organisation: Organisation, mark: str | None, *, actor: Actor) -> Pa
             AidEntry.amount, AidEntry.currency,
             AidEntry.rate_millionths, AidEntry.rate_source, AidEntry.rate_on, AidEntry.created_at,
             AidScheme.name_en, AidScheme.name_nb,
-            AidNotice.registered_on, AidNotice.register_reference,
+            AidNotice.register_due_on, AidNotice.registered_on, AidNotice.register_reference,
             ledger.left_of(AidEntry.cents).label("left"),
         )
         .join(AidEntry.scheme)
@@ -410,7 +410,7 @@ def to_register(mark: str | None = None, *, size: int = LINES) -> PageOfRows:
         )
         .join(AidNotice, AidNotice.entry_id == AidEntry.id)
         .join(AidEntry.scheme)
-        .where(AidEntry.kind == AidKind.GRANTED, ledger.is_to_register())
+        .where(ledger.is_to_register())
     )  # fmt: skip
     by_day = Order(AidNotice.register_due_on, AidEntry.id)
     return page(ledger.join_organisation(query), by_day, mark, size=size)

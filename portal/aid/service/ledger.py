@@ -198,6 +198,16 @@ def enter_lines(
     return len(new)
 
 
+def list_for_register(entry: AidEntry, *, actor: Actor, now: datetime) -> None:
+    """List aid that was entered later for the public register, due as from its own day."""
+    lock_scheme(entry.scheme)
+    if db.session.scalar(select(AidNotice.id).where(AidNotice.entry_id == entry.id)):
+        return
+    due = working_days_after(entry.granted_on, entry.scheme.register_days)
+    db.session.add(AidNotice(entry=entry, register_due_on=due))
+    record(AidAction.LISTED, entry, actor=actor, now=now)
+
+
 def note_registered(
     notice: AidNotice,
     day: date,

@@ -32,6 +32,7 @@ GET  aid.correct_industry             - oo xxx o .ooo. x
 POST aid.correct_industry             - oo xxx o >ooo> x
 GET  aid.take_back                    - oo xxx o .ooo. x
 POST aid.take_back                    - oo xxx o >ooo> x
+POST aid.list_for_register            - oo xxx o >ooo> x
 GET  aid.registered                   - oo ooo o .ooo. x
 POST aid.registered                   - oo ooo o >ooo> x
 POST aid.not_registered               - oo ooo o >ooo> x
@@ -68,6 +69,7 @@ WAYS = {
     "aid.correct_industry": To(values=OWN, body={"industry_code": "62.010"}),
     "aid.take_back": To(values=ENTRY, body={"amount": "10", "reason": "Left."}),
     "aid.registered": To(values=ENTRY, body={"registered_on": "2026-01-05", "reference": "R1"}),
+    "aid.list_for_register": To(values=ENTRY, quiet=True),
     "aid.not_registered": To(values=ENTRY),
     "aid.add_link": To(
         values=OWN, body={"parent": "Other", "valid_from": "2026-01-05", "basis": "100 %"}

@@ -77,7 +77,7 @@ def test_earlier_aid_comes_first_then_a_grant_with_its_notice(
     browser.sign_in(founder)
     page = browser.get("aid.account", slug="fjordlyd")
     assert "EUR 0" in page.text
-    [link] = page.select("a[href$='/notice.pdf']")
+    link, _earlier = page.select("a[href$='/notice.pdf']")
     assert "Advice" in link.find_parent("tr").text
     assert link["href"] == f"/aid/entries/{given.id}/notice.pdf"
     notice = browser.client.get(link["href"])

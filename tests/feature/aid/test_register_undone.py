@@ -1,4 +1,6 @@
-"""A grant that is not in the public register after all is due there as it was."""
+"""Aid that is missing in the public register, or is not there after all, is due from its day."""
+
+from sqlalchemy import select
 
 from portal.aid.rules import working_days_after
 from portal.models import AidKind, AidNotice, CompanyRecord
@@ -39,3 +41,32 @@ def test_an_industry_code_that_is_emptied_is_asked_for_at_once(browser, session,
     browser.sign_in(make.staff("programmes"))
     browser.fill("aid.correct_industry", {"industry_code": ""}, slug=company.slug)
     assert record.retry_at is not None
+
+
+def test_aid_that_was_entered_later_is_listed_for_the_register_when_staff_say_so(
+    browser, session, make
+):
+    entry = make.AidEntry(kind=AidKind.EARLIER, granted_on=days(-60).date(), purpose="A stand")
+    slug = entry.organisation.slug
+    browser.sign_in(make.staff("programmes"))
+    assert "Every grant is in the register." in browser.get("aid.index").text
+    assert browser.get("aid.account", slug=slug).select(f"a[href$='{entry.id}/notice.pdf']")
+
+    browser.press("aid.account", "List for the register A stand", slug=slug)
+    browser.send("aid.list_for_register", id=entry.id)  # from a page that was open already
+    notice = session.scalars(select(AidNotice)).one()
+    assert notice.register_due_on == working_days_after(entry.granted_on, 20)
+    assert "A stand" in browser.get("aid.index").text
+    assert "List for the register" not in browser.get("aid.account", slug=slug).text
+
+    browser.fill("aid.registered", {"registered_on": days(0).date().isoformat()}, id=entry.id)
+    assert "Every grant is in the register." in browser.get("aid.index").text
+
+
+def test_aid_from_others_is_not_ours_to_register(browser, make):
+    entry = make.AidEntry(kind=AidKind.DECLARED, grantor="The county")
+    browser.sign_in(make.staff("programmes"))
+    assert (
+        "List for the register" not in browser.get("aid.account", slug=entry.organisation.slug).text
+    )
+    browser.send("aid.list_for_register", id=entry.id, expect=404)
