@@ -173,6 +173,7 @@ class AgendaLine:
     resolutions: Sequence[Resolution] = ()
     stepped_out: Sequence[Person] = field(default=())
     changed_at: datetime | None = None
+    has_minutes: bool = False
 
 
 def agenda(of: BodyMeeting, *, actor: Actor) -> Sequence[AgendaLine]:
@@ -196,6 +197,7 @@ def agenda(of: BodyMeeting, *, actor: Actor) -> Sequence[AgendaLine]:
             resolutions=resolved.get(item.id, ()),
             stepped_out=out.get(item.id, ()),
             changed_at=changed_at,
+            has_minutes=bool(item.minutes_text),
         )
         for item, is_out, changed_at in rows
     ]

@@ -100,7 +100,7 @@ def meeting(meeting: BodyMeeting) -> ResponseReturnValue:
         owed=queries.open_follow_ups(meeting, actor=actor),
         most_owed=queries.MOST_OWED,
         corrections=approval.corrections_to_make(meeting, actor=actor),
-        prepares=policy.prepares(actor, meeting),
+        prepares=policy.prepares(actor, meeting), attends=policy.attends(actor, meeting),
         reads_meetings=policy.reads_meetings(actor, meeting.body),
         moves={move.name for move in MEETING.open_to(meeting, actor=actor)},
         begun=meeting.starts_at <= now, missed=rules.is_missed(meeting, now=now),

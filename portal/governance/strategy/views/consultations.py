@@ -56,6 +56,7 @@ def consultation(consultation: Consultation) -> ResponseReturnValue:
     over = phase in {ConsultationPhase.CLOSED, ConsultationPhase.ANSWERED}
     writes = actor is not None and policy.office(actor)
     answers = writes and phase is ConsultationPhase.CLOSED
+    moves = {move.name for move in CONSULTATION.open_to(consultation, actor=actor)} if actor else ()
     return render_template(
         "governance/consultations/consultation.html",
         consultation=consultation,
@@ -66,12 +67,10 @@ def consultation(consultation: Consultation) -> ResponseReturnValue:
         turnout=queries.turnout(consultation) if over or writes else None,
         charts=charts(consultation, queries.tallies(consultation)) if over else (),
         strategies=queries.strategies_from(consultation, actor=actor) if over else (),
-        writes=writes,
+        writes=writes, moves=moves,
         waits=answers and queries.unanswered_thought(consultation),
-        moves={move.name for move in CONSULTATION.open_to(consultation, actor=actor)}
-        if actor
-        else set(),
-    )
+        obstacle="publish" in moves and rules.is_incomplete(consultation, now=request_time()),
+    )  # fmt: skip
 
 
 @bp.route("/consultations/new", methods=["GET", "POST"])

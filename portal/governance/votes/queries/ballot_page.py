@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
+from portal.core.wording import Sentence
 from portal.governance.meetings.queries.resolutions import is_readable
 from portal.governance.votes import policy
 from portal.governance.votes.queries import electorate
@@ -32,6 +33,7 @@ class BallotPage:
     was elected and found no empty seat. `reads_earlier` says that they may read what it replaces.
     `without_voters` tells those who prepare it that no member could vote.
     `voted_as` says under which name their organisations without a vote cast it before a merge.
+    `obstacle` is why it cannot be announced.
     """
 
     phase: BallotState
@@ -50,6 +52,7 @@ class BallotPage:
     reads_earlier: bool
     without_voters: bool
     voted_as: Mapping[str, str]
+    obstacle: Sentence | None
 
 
 def ballot_page(
@@ -85,4 +88,5 @@ def ballot_page(
         reads_earlier=is_readable(ballot.replaces, actor=actor),
         without_voters=runs and phase in electorate.BEFORE and not electorate.has_voters(ballot),
         voted_as=electorate.find_merged_voters(ballot, without_vote) if lacks_vote else {},
+        obstacle=rules.cannot_schedule(ballot, now=now) if "schedule" in moves else None,
     )
