@@ -175,7 +175,7 @@ def causes_of_manager(needs: Collection[Need], *, actor: Actor, now: datetime) -
         .join(Participation.organisation)
         .join(Participation.cohort)
         .where(is_up_to(actor, now=now), Cohort.state == CohortState.RUNNING)
-        .where(Participation.state.in_(PRESENT))
+        .where(Participation.state.in_(PRESENT), actor.is_outside(Participation.organisation_id))
         .with_only_columns(
             Participation.cohort_id, Cohort.name_en, Cohort.name_nb, Organisation.display_name,
             *(days[need].label(need.name) for need in needs),

@@ -37,7 +37,7 @@ from portal.models.programmes.conflicts import select_conflicted_applications
 from portal.platform import cluster
 from portal.platform.paging import select_count
 from portal.programmes.queries.offers import select_promised_places
-from portal.programmes.queries.programmes import select_programme_team
+from portal.programmes.queries.programmes import select_places_of_managers, select_programme_team
 
 #: Beyond this many we only say that there are many.
 MANY = 99
@@ -154,15 +154,24 @@ def select_ending_offers(actor: Actor, *, now: datetime) -> AnySelect | None:
 
 
 def select_cohorts_to_move(actor: Actor, *, now: datetime) -> AnySelect | None:
-    """Select the cohorts of this person that have companies and should have begun, or ended."""
+    """Select the cohorts of this person that have companies and should have begun, or ended.
+
+    One that its manager may not complete, for belonging to a company in it, is the whole team's.
+    """
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
     today = cluster.today(now=now)
     has_ended = and_(Cohort.state == CohortState.RUNNING, Cohort.ends_on < today)
     has_begun = and_(Cohort.state == CohortState.PLANNED, Cohort.starts_on <= today)
+    with_own_company = (
+        select_places_of_managers(now=now)
+        .with_only_columns(Participation.cohort_id)
+        .where(Participation.left_on.is_(None))
+    )
+    theirs = or_(Cohort.manager_id == actor.id, has_ended & Cohort.id.in_(with_own_company))
     return (
         Cohort.visible_to(actor)
-        .where(Cohort.manager_id == actor.id, Cohort.held > 0, or_(has_begun, has_ended))
+        .where(theirs, Cohort.held > 0, or_(has_begun, has_ended))
         .with_only_columns(
             Cohort.id, Cohort.name_en, Cohort.name_nb, has_ended.label("has_ended"),
             case((has_ended, Cohort.ends_on), else_=Cohort.starts_on).label("passed_on"),

@@ -157,7 +157,7 @@ def select_milestones_on_desk(actor: Actor, *, now: datetime) -> AnySelect | Non
         parts.append(select_waiting(mine, Participation.state.in_(PRESENT), or_(missed, near)))
     if actor.works_on(StaffRole.PROGRAMMES):
         to_read = Milestone.state == MilestoneState.SUBMITTED
-        parts.append(select_waiting(~mine, to_read))
+        parts.append(select_waiting(actor.is_outside(Participation.organisation_id), to_read))
     if not parts:
         return None
     waiting = union_all(*parts).subquery()

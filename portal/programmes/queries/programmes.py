@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, exists, func, or_, select
+from sqlalchemy import ColumnElement, Row, Select, exists, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, joinedload, raiseload
 
 from portal.core.errors import present
@@ -149,15 +149,20 @@ def is_up_to(actor: Actor, *, now: datetime) -> ColumnElement[bool]:
     is_over = Cohort.state.in_((CohortState.COMPLETED, CohortState.CANCELLED))
     has_left = Cohort.manager_id.not_in(select_programme_team(Person.id, now=now))
     cohorts = select(Cohort.id).where(or_(Cohort.manager_id == actor.id, is_over & has_left))
-    places = select(Participation.id)
-    of_managers = (
-        places.join(Participation.cohort)
+    own = select(Participation.id).where(Participation.cohort_id.in_(cohorts.correlate(None)))
+    return Participation.id.in_(own.correlate(None).union_all(select_places_of_managers(now=now)))
+
+
+def select_places_of_managers(*, now: datetime) -> Select[UUID]:
+    """Select the participations of companies that their cohort's own manager belongs to."""
+    return (
+        select(Participation.id)
+        .join(Participation.cohort)
         .join(Affiliation, Affiliation.person_id == Cohort.manager_id)
         .where(Affiliation.organisation_id == Participation.organisation_id)
         .where(*in_force(Affiliation, now=now))
+        .correlate(None)
     )
-    own = places.where(Participation.cohort_id.in_(cohorts.correlate(None)))
-    return Participation.id.in_(own.correlate(None).union_all(of_managers.correlate(None)))
 
 
 def select_programme_team(*columns: Any, now: datetime) -> AnySelect:

@@ -22,7 +22,7 @@ from portal.programmes.queries import cohorts as queries
 from portal.programmes.queries import milestone_templates as template_queries
 from portal.programmes.queries.applications import applicants_to_notify
 from portal.programmes.queries.cohort_companies import people_to_notify
-from portal.programmes.queries.figure_requests import earlier_requests
+from portal.programmes.queries.figure_requests import earlier_requests, withdrawn_request
 from portal.programmes.queries.offers import open_offers_of
 from portal.programmes.rules import cohorts as rules
 from portal.programmes.rules import figure_times as times
@@ -144,7 +144,8 @@ def move_end(place: Participation, last: date, *, actor: Actor, now: datetime) -
     is_gone = any(each.fate in times.OVER for each in earlier)
     if not is_gone and last > today(now=now) - times.STILL_ASKED:
         ends = [each.as_of for each in earlier if each.moment is FigureMoment.END]
-        if ends and ends[-1] < last - times.ANSWER_WITHIN:
+        close_enough = timedelta() if withdrawn_request(place, last) else times.ANSWER_WITHIN
+        if ends and ends[-1] < last - close_enough:
             figure_requests.count_as_during(place, actor=actor, now=now)
             return
         figure_requests.withdraw_after(last + times.ANSWER_WITHIN, place, actor=actor, now=now)

@@ -107,7 +107,7 @@ def figure_request(sheet: FigureSheet) -> ResponseReturnValue:
         sheet=sheet,
         figure_request=sheet.request,
         source=queries.source_of_answer(sheet.request),
-        moves={move.name for move in moves},
+        moves={move.name for move in moves if not move.unless(sheet.request, now=request_time())},
         resend=KeyedButton(),
         timeline=replace(timeline, rows=rows),
     )

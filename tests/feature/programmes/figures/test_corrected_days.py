@@ -152,3 +152,14 @@ def test_there_is_none_to_correct_before_the_cohort_begins(browser, cohort, late
     cohort.starts_on = date(2026, 5, 1)
     assert "Correct its days" not in browser.get("programmes.participation", id=late.id).text
     browser.send(PAGE, {"joined_on": "2026-04-01"}, id=late.id, expect=409)
+
+
+def test_a_quarter_that_stood_in_for_the_end_gives_way_when_the_slip_is_undone(
+    ends_after, make, left
+):
+    quarter = {"moment": FigureMoment.DURING, "months": 3, "as_of": date(2026, 6, 2)}
+    make.FigureRequest(participation=left, state="waived", **quarter)
+    ends_after("2026-06-10")
+    ends_after("2026-05-01")
+    [end] = ends_after("2026-06-10")
+    assert (end.as_of, end.state) == (date(2026, 6, 10), FigureRequestState.OPEN)

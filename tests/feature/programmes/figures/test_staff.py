@@ -373,6 +373,7 @@ def test_an_applicant_who_took_its_consent_back_is_not_asked_back(
     browser.sign_in(founder)
     browser.send("programmes.take_back_figures", id=of_applicant.application_id)
     browser.sign_in(team)
+    assert "Ask back" not in browser.get("programmes.figure_request", id=of_applicant.id).text
     question = {"question": "300, or 3?"}
     page = browser.send("programmes.ask_back", question, id=of_applicant.id, expect=409)
     assert "This applicant does not agree to be asked." in page.text
