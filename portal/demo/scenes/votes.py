@@ -1,4 +1,4 @@
-"""What the members voted on: a fee that is decided, statutes that are open, elections to come."""
+"""What members voted on: a fee and a seat that are decided, open statutes, elections to come."""
 
 from datetime import datetime, timedelta
 
@@ -29,7 +29,8 @@ def schedule(demo: Demo) -> None:
             demo.add(added_at, add_candidate, entry, candidate)
         demo.add(at(entry["prepared"]) + timedelta(hours=2), announce_vote, entry)
         demo.add(at(entry["opens"]), open_vote, entry)
-        voters = [(key, choice) for choice in CHOICES for key in entry.get(choice, ())]
+        chosen = entry.get("elects") or {choice: entry.get(choice, ()) for choice in CHOICES}
+        voters = [(key, choice) for choice, keys in chosen.items() for key in keys]
         for number, voter in enumerate(sorted(voters), start=1):
             demo.add(at(entry["opens"]) + number * APART, cast_vote, entry, voter)
         if "deputy" in entry:
@@ -103,7 +104,11 @@ def cast_vote(demo: Demo, entry: Entry, voter: tuple[str, str], *, now: datetime
     key, choice = voter
     actor, ballot = demo.actor(first_person(key), now=now), ballot_of(entry)
     right = electorate.right(ballot.id, demo.organisations[key].slug, actor=actor)
-    option_ids = [option.id for option in ballot.options if option.answer == choice]
+    option_ids = [
+        option.id
+        for option in ballot.options
+        if choice == (option.person.name if option.person else option.answer)
+    ]
     votes.cast(right, option_ids, actor=actor, now=now)
 
 
