@@ -135,13 +135,14 @@ def first_of(part: TaskQuery) -> TaskQuery:
 
 
 def select_unconfirmed(person_id: UUID) -> TaskQuery:
-    """Select the organisations that nobody confirmed, not one's own.
+    """Select the organisations that nobody confirmed, not one's own, nor one that all have left.
 
     The newest come first: one that is never confirmed must not keep them off the desk.
     """
     own = select(Affiliation.organisation_id).where(
         Affiliation.person_id == person_id, Affiliation.ends_at.is_(None)
     )
+    had_people = exists().where(Affiliation.organisation_id == Organisation.id)
     return (
         select(
             literal(CONFIRM).label("kind"),
@@ -154,6 +155,7 @@ def select_unconfirmed(person_id: UUID) -> TaskQuery:
             Organisation.confirmed_at.is_(None),
             Organisation.merged_into_id.is_(None),
             Organisation.id.not_in(own),
+            ~had_people | had_people.where(Affiliation.ends_at.is_(None)),
         )
         .order_by(Organisation.created_at.desc())
     )
@@ -248,7 +250,7 @@ def invitations(person_id: UUID, *, now: datetime) -> TaskQuery:
 
 def last_periods(
     *, actor: Actor, until: date, now: datetime
-) -> Sequence[Row[str, str, date, bool, bool]]:
+) -> Sequence[Row[str, str, UUID, date, bool, bool]]:
     """Return the memberships of this person's organisations that run out by a day."""
     last_day = func.max(MembershipPeriod.to_on)
     has_request = exists().where(
@@ -258,6 +260,7 @@ def last_periods(
         select(
             Organisation.display_name.label("name"),
             Organisation.slug,
+            Organisation.id,
             last_day.label("to_on"),
             has_request.label("has_asked"),
             not_suspended(today(now=now)).label("is_renewable"),

@@ -317,21 +317,29 @@ LINES = {
     desk.ASKED: asked_to_join_line,
 }
 
+OTHERS_RENEW = N_(
+    "The last period ended on %(day)s. It lapses on %(lapse)s unless a representative renews it."
+)
+
 
 def renewal_lines(*, actor: Actor, now: datetime) -> Iterator[Line]:
     """Tell an organisation's people when its membership runs out."""
     today = cluster.today(now=now)
     for row in desk.last_periods(actor=actor, until=today + RENEWAL_NOTICE, now=now):
         is_over = row.to_on <= today
+        advice = renewal_advice(is_over=is_over, has_asked=row.has_asked, renews=row.is_renewable)
+        waits = is_over and not row.has_asked
+        if waits and not actor.represents(row.id):
+            advice, waits = OTHERS_RENEW, False
         yield Line(
             title=Sentence(N_("The membership of %(name)s is due for renewal"), {"name": row.name}),
             why=Sentence(
-                renewal_advice(is_over=is_over, has_asked=row.has_asked, renews=row.is_renewable),
+                advice,
                 {"day": row.to_on - timedelta(days=1), "lapse": row.to_on + cluster.grace()},
             ),
             endpoint="members.membership",
             values={"slug": row.slug},
-            waits=is_over and not row.has_asked,
+            waits=waits,
         )
 
 

@@ -103,7 +103,7 @@ def approve(row: MergeRecord, *, actor: Actor, now: datetime) -> bool:
     lock_rows(survivor.id, duplicate.id)
     for each in (row, survivor, duplicate):
         db.session.refresh(each)
-    if row.of_people and has_staff_role(duplicate.id, now=now) and not administrator(actor):
+    if needs_administrator(row, actor=actor, now=now):
         raise NotAllowed(WORKS_HERE)
     if not still_counts(row.proposed_by_id, policy.may_propose, row, now=now):
         propose_anew(row, actor=actor, now=now)
@@ -150,3 +150,8 @@ def answer(
     row.answer, row.answered_at, row.answered_by_id = note, now, actor.id
     about = About(organisation_id=row.kept_organisation_id, step=step, note=note, internal=True)
     audit.record(action, row, actor=actor, now=now, about=about)
+
+
+def needs_administrator(row: MergeRecord, *, actor: Actor, now: datetime) -> bool:
+    """Tell whether a merge would end a role in the staff, which this person may not do."""
+    return row.of_people and has_staff_role(row.lost.id, now=now) and not administrator(actor)

@@ -73,6 +73,9 @@ def show_merge(row: MergeRecord, form: KeepApartForm) -> ResponseReturnValue:
         rows=moving_rows(row),
         clashes=sentences(row.counted.get("clashes", ())),
         moves={move.name for move in MERGE.open_to(row, actor=current_actor())},
+        needs_administrator=service.needs_administrator(
+            row, actor=current_actor(), now=request_time()
+        ),
         timeline=audit.timeline(row, request.args.get("mark"), internal=True),
     )
 

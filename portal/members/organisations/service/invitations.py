@@ -1,5 +1,6 @@
 """Invitations: a letter to one address that lets its owner join one organisation."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from uuid import UUID
@@ -39,6 +40,7 @@ WAITS_ALREADY = Sentence(
        " withdraw it and invite anew.")
 )  # fmt: skip
 BELONGS_ALREADY = Sentence(N_("The person with this address belongs to the organisation already."))
+OWN_ADDRESS = Sentence(N_("This is your own address. Ask somebody else to invite you."))
 NO_LONGER = Sentence(
     N_("Whoever sent this invitation may not invite people any more. Ask for a new one.")
 )
@@ -64,6 +66,9 @@ def invite(
     affiliations.lock(organisation.id)
     require_unmerged(organisation.id)
     refuse_needless(organisation, wish.email)
+    own = select(EmailAddress.id).filter_by(person_id=actor.id, address=wish.email)
+    if db.session.scalar(own):
+        raise Mistake("email", OWN_ADDRESS)
     if reason := seats.cannot_add_person(organisation.id, now=now):
         raise Mistake("email", reason)
     token = tokens.fresh()
@@ -178,6 +183,12 @@ def accept_invitation(row: Invitation, *, actor: Actor, now: datetime) -> Affili
 def sender_may_invite(row: Invitation, *, now: datetime) -> bool:
     """Tell whether whoever sent an invitation may still let people in."""
     return policy.manages_invitation(actor_of(row.invited_by, now=now), row)
+
+
+def former_senders(rows: Iterable[Invitation], *, now: datetime) -> set[UUID]:
+    """Return who sent some of an organisation's invitations, and may not invite any more."""
+    one_of_each = {row.invited_by_id: row for row in rows}
+    return {id for id, row in one_of_each.items() if not sender_may_invite(row, now=now)}
 
 
 def decline_invitation(row: Invitation, *, actor: Actor, now: datetime) -> None:

@@ -27,11 +27,14 @@ def people(organisation: Organisation) -> ResponseReturnValue:
     """List who belongs to an organisation, who is invited, and who asks."""
     actor = current_actor()
     manages = policy.manages_people(actor, organisation)
+    invited = organisations.invitations(organisation.id, actor=actor) if manages else ()
+    from_others = [row for row in invited if row.invited_by_id != actor.id]
     return render_template(
         "members/people.html",
         organisation=organisation,
         people=organisations.active_people(organisation.id, actor=actor),
-        invitations=organisations.invitations(organisation.id, actor=actor) if manages else (),
+        invitations=invited,
+        former_senders=invitations.former_senders(from_others, now=request_time()),
         requests=organisations.join_requests(organisation.id, actor=actor) if manages else (),
         manages=manages,
         resend=KeyedButton(),
@@ -83,6 +86,7 @@ def invitation(row: Invitation) -> ResponseReturnValue:
         key=(request.view_args or {})["key"],
         waiting=row.state is InvitationState.PENDING,
         expired=request_time() >= row.expires_at,
+        stands=invitations.sender_may_invite(row, now=request_time()),
         meant=actor is not None and (actor.email == row.email or actor.id == row.holder_id),
         may_answer=actor is not None and policy.is_invited(actor, row),
     )
