@@ -1,4 +1,4 @@
-"""What reviewers find on their desk: invitations to answer, and applications to read."""
+"""Reviews on desks: invitations to answer, applications to read, and ties to judge."""
 
 from datetime import datetime
 
@@ -11,6 +11,7 @@ IN = (N_("Your reviews are in"), N_("“%(call)s”. You can change them until t
 READ_ONE = N_("Read one application")
 ONE_WAITS = N_("“%(call)s”. It waits for your review.")
 READ = (N_("Read %(number)s applications"), N_("“%(call)s”. They wait for your review."))
+WAIT_FOR_TEAM = N_("“%(call)s”. Reviewers wait to hear whether they may read on.")
 
 
 def review_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
@@ -34,4 +35,15 @@ def review_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
         values={} if row.unread else {"id": row.id},
         due=row.reviews_due_at,
         since=row.created_at,
+    )
+
+
+def ties_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+    """Return the line that asks the team to judge the ties that reviews wait for."""
+    return Line(
+        title=Sentence(N_("Conflicts of interest to judge: %(number)s"), {"number": row.ties}),
+        why=Sentence(WAIT_FOR_TEAM, {"call": Bilingual.of(row, "title")}),
+        endpoint="programmes.reviewers",
+        values={"id": row.id, "_anchor": "conflicts"},
+        due=row.reviews_due_at,
     )

@@ -28,7 +28,7 @@ from portal.programmes.panels.mentors import (
 )
 from portal.programmes.panels.messages import message_line
 from portal.programmes.panels.milestones import milestone_line
-from portal.programmes.panels.reviews import review_line
+from portal.programmes.panels.reviews import review_line, ties_line
 from portal.programmes.queries.applications import select_live_applications
 from portal.programmes.queries.cohort_sessions import select_unticked_sessions
 from portal.programmes.queries.desk import (
@@ -36,6 +36,7 @@ from portal.programmes.queries.desk import (
     select_cohorts_of_nobody,
     select_cohorts_to_move,
     select_ending_offers,
+    select_ties_to_judge,
 )
 from portal.programmes.queries.figure_requests import select_own_requests, select_unread_figures
 from portal.programmes.queries.mentor_sessions import select_sessions_on_desk
@@ -66,6 +67,7 @@ SUBJECTS: Mapping[str, tuple[Callable[..., Any], Callable[..., Line | None]]] = 
     "milestone": (select_milestones_on_desk, milestone_line),
     "figures": (select_own_requests, request_line),
     "review": (select_owed_reviews, review_line),
+    "ties": (select_ties_to_judge, ties_line),
     "answers": (select_unread_figures, answers_line),
     "unconfirmed": (select_unconfirmed_hours, unconfirmed_line),
     "disputed": (select_disputed_hours, disputed_line),

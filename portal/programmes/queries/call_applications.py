@@ -139,7 +139,7 @@ def applications(
         .with_only_columns(
             Application.id, Application.applicant_name, Application.applicant_key,
             Application.reference, Application.state, Application.submitted_at,
-            Application.waiting_rank, ApplicationDecision.outcome,
+            Application.waiting_rank, Application.organisation_id, ApplicationDecision.outcome,
             ApplicationDecision.state.label("decision"),
         )
     )  # fmt: skip

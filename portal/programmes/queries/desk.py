@@ -20,6 +20,8 @@ from portal.models import (
     CallState,
     Cohort,
     CohortState,
+    ConflictOfInterest,
+    ConflictState,
     DecisionState,
     Milestone,
     MilestoneState,
@@ -30,6 +32,8 @@ from portal.models import (
     ParticipationState,
     Person,
     ResultRow,
+    Review,
+    Reviewer,
     StaffRole,
     StartRequirement,
 )
@@ -38,6 +42,7 @@ from portal.platform import cluster
 from portal.platform.paging import select_count
 from portal.programmes.queries.offers import select_promised_places
 from portal.programmes.queries.programmes import select_places_of_managers, select_programme_team
+from portal.programmes.queries.reviews import is_owed
 
 #: Beyond this many we only say that there are many.
 MANY = 99
@@ -285,3 +290,27 @@ def own_participations(actor: Actor) -> Sequence[ResultRow]:
         .limit(MOST_PLACES)
     )  # fmt: skip
     return db.session.execute(statement).all()
+
+
+def select_ties_to_judge(actor: Actor, *, now: datetime) -> AnySelect | None:
+    """Select the stages in which reviews wait until the team has judged their reviewers' ties."""
+    if not actor.works_on(StaffRole.PROGRAMMES):
+        return None
+    return (
+        ConflictOfInterest.visible_to(actor)
+        .join(ConflictOfInterest.application)
+        .join(Review, Review.application_id == Application.id)
+        .join(Review.reviewer)
+        .join(Review.stage)
+        .join(Application.call)
+        .where(ConflictOfInterest.state == ConflictState.OPEN, is_owed())
+        .where(Reviewer.person_id == ConflictOfInterest.person_id, Reviewer.person_id != actor.id)
+        .where(actor.is_outside(Application.organisation_id))
+        .with_only_columns(
+            CallStage.id, CallStage.reviews_due_at, Call.title_en, Call.title_nb,
+            func.count().label("ties"),
+        )
+        .group_by(CallStage.id, Call.id)
+        .order_by(CallStage.id)
+        .limit(5)
+    )  # fmt: skip

@@ -9,7 +9,7 @@ from uuid import UUID
 
 from sqlalchemy import select
 
-from portal.core.errors import Mistake, Refused
+from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence, list_names
 from portal.extensions import db
 from portal.models import (
@@ -30,6 +30,7 @@ from portal.platform.locks import lock
 from portal.platform.newcomers import InvitedPerson, find_or_make
 from portal.platform.organisations import find_organisation
 from portal.platform.reminders import was_reminded
+from portal.programmes import policy
 from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.mails import reviews as letters
 from portal.programmes.queries import reviews as queries
@@ -42,6 +43,7 @@ from portal.programmes.workflow import REVIEWER
 ALREADY = Sentence(N_("This person was asked already."))
 COMPETES = Sentence(N_("Their own company applies to this call. Ask somebody else."))
 CALL_OVER = Sentence(N_("This call is over, so there is nothing more to read. Thank you."))
+NOT_NEEDED = Sentence(N_("The programme team does not need you to read this time. Thank you."))
 IN_A_ROW = "%(one)s %(other)s"
 
 
@@ -113,10 +115,19 @@ def link_for(reviewer: Reviewer, *, now: datetime) -> str:
     return newcomers.link_for(reviewer.person, page, now=now)
 
 
+def why_no_answer(reviewer: Reviewer, *, actor: Actor) -> Sentence | None:
+    """Say why somebody who was asked to read cannot say how many, if so."""
+    if stage_rules.not_planned(reviewer.stage.call):
+        return CALL_OVER
+    return None if REVIEWER.offers("accept", reviewer, actor=actor) else NOT_NEEDED
+
+
 def accept(reviewer: Reviewer, commitment: Commitment, *, actor: Actor, now: datetime) -> None:
     """Accept an invitation to review, with capacity, trades, ties and confidentiality."""
-    if stage_rules.not_planned(reviewer.stage.call):
-        raise Refused(CALL_OVER)
+    if not policy.reads(actor, reviewer):
+        raise NotAllowed
+    if reason := why_no_answer(reviewer, actor=actor):
+        raise Refused(reason)
     REVIEWER.make("accept", reviewer, actor=actor, now=now)
     reviewer.capacity, reviewer.answered_at = commitment.capacity, now
     reviewer.confidential_since = reviewer.confidential_since or now

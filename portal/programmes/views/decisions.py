@@ -28,6 +28,7 @@ from portal.programmes.queries.decisions import ApprovedDecisions
 from portal.programmes.queries.offers import waiting_position
 from portal.programmes.rules import decisions as rules
 from portal.programmes.rules.answers import not_answerable
+from portal.programmes.rules.reopenings import being_corrected
 from portal.programmes.service import decisions as service
 from portal.programmes.service.many_decisions import fill_for
 from portal.programmes.service.offers import why_twice
@@ -132,11 +133,14 @@ def prepare_decision(application: Application, form: DecisionForm) -> ResponseRe
         flash(_("The decision is prepared. Somebody else on the team has to approve it."))
         return redirect_to_decision(application)
     decision = application.pending_decision
+    closed = rules.not_assessed(application) or (decision and rules.already_approved(decision))
+    if not form.is_submitted():  # a letter that was typed stays in its form
+        closed = closed or being_corrected(application, now=request_time())
     return form.page(
         "programmes/decisions/decision.html",
         application=application,
         checklist=queries.checklist(application),
-        closed=rules.not_assessed(application) or (decision and rules.already_approved(decision)),
+        closed=closed,
     )
 
 

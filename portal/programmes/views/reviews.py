@@ -46,7 +46,9 @@ def accept_reviewing(reviewer: Reviewer, form: AcceptForm) -> ResponseReturnValu
     """Say how many applications one reads."""
     if not form.accepted:
         contact = contact_of(reviewer.stage.call, now=request_time())
-        return form.page("programmes/reviews/invitation.html", reviewer=reviewer, contact=contact)
+        closed = reviewers.why_no_answer(reviewer, actor=current_actor())
+        page = "programmes/reviews/invitation.html"
+        return form.page(page, reviewer=reviewer, contact=contact, closed=closed)
     thanks = _("Thank you. We write to you when there is something to read.")
     text = _("Saved.") if reviewer.state is ReviewerState.READY else thanks
     reviewers.accept(reviewer, form.commitment(), actor=current_actor(), now=request_time())

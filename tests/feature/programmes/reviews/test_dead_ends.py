@@ -1,0 +1,72 @@
+"""Neither reviewers nor the team wait for something that nobody was asked to do."""
+
+import pytest
+
+from portal.models import ApplicationState, CallState, InterviewTime, ReviewState, StageKind
+from tests.factories.base import days
+
+TO_JUDGE = "Conflicts of interest to judge: 1"
+
+
+@pytest.mark.both_databases
+def test_a_tie_that_a_review_waits_for_is_on_the_desk_of_the_team(browser, make, team, read):
+    waits, handed_in = read("Alpha", 50, 60)
+    waits.state, waits.submitted_at, waits.score = ReviewState.ASSIGNED, None, None
+    tie, _other = (
+        make.ConflictOfInterest(application=each.application, person=each.reviewer.person)
+        for each in (waits, handed_in)
+    )
+    browser.sign_in(team)
+    assert TO_JUDGE in browser.get("site.desk").text
+    browser.send("programmes.clear_conflict", id=tie.id)
+    assert "Conflicts of interest to judge" not in browser.get("site.desk").text
+
+
+def test_who_was_released_reads_so_before_filling_in_anything(browser, make, team):
+    reviewer = make.Reviewer(invited=True)
+    browser.sign_in(team)
+    browser.send("programmes.release_reviewer", id=reviewer.id)
+    browser.sign_in(reviewer.person)
+    page = browser.get("programmes.accept_reviewing", id=reviewer.id)
+    assert "does not need you to read this time" in page.text
+    assert not page.select("main form")
+
+
+def test_how_many_one_reads_is_not_asked_once_the_call_is_decided(browser, read):
+    [review] = read("Alpha", 50)
+    browser.sign_in(review.reviewer.person)
+    assert "Change how many" in browser.get("programmes.reviews").text
+    read.stage.call.state = CallState.DECIDED
+    review.application.state = ApplicationState.UNSUCCESSFUL
+    assert "Change how many" not in browser.get("programmes.reviews").text
+
+
+@pytest.fixture
+def talk(session, read):
+    [review] = read("Alpha", 50)
+    read.stage.kind = StageKind.INTERVIEW
+    time = InterviewTime(
+        stage=read.stage, application=review.application, starts_at=days(3), minutes=30, place="A"
+    )
+    session.add(time)
+    return time
+
+
+def test_staff_move_a_talk_for_an_applicant_who_phones(browser, session, team, talk):
+    application = talk.application
+    session.add(later := InterviewTime(stage=talk.stage, starts_at=days(4), minutes=30, place="A"))
+    browser.sign_in(team)
+    times = browser.get("programmes.interview_times", id=talk.stage_id)
+    assert times.select(f"a[href$='/{application.id}/time']")
+    browser.fill("programmes.take_interview_time", {"time_id": str(later.id)}, id=application.id)
+    assert browser.response.location.endswith(f"/{talk.stage_id}/times")
+    assert (talk.application_id, later.application_id) == (None, application.id)
+
+
+def test_lists_lead_staff_to_their_own_application_as_its_applicants(browser, make, team, talk):
+    make.Affiliation(person=team, organisation=talk.application.organisation)
+    browser.sign_in(team)
+    lists = {"interview_times": talk.stage_id, "call_applications": talk.stage.call_id}
+    for name, id in lists.items():
+        link = browser.get(f"programmes.{name}", id=id).find("a", string="Alpha")
+        browser.open("GET", link["href"], expect=200)
