@@ -49,3 +49,11 @@ def test_the_price_of_a_ticket_that_was_not_chosen_holds_nobody_up(browser, boss
     stand.price_ore = 900_000
     anna = row_fields(0, "Anna", "anna@nordlys.no", ticket_id=str(ticket.id))
     browser.send("events.register", opened | anna, slug="ibc")
+
+
+def test_where_no_other_ticket_is_on_sale_the_page_says_so(browser, make, boss, company, ticket):
+    place = make.delegate(ticket, organisation=company)
+    make.ticket(ticket.event, 5, on_sale=False)
+    page = browser.get("events.change_ticket", id=place.id)
+    assert "No other ticket is on offer to you now." in page.text
+    assert not page.select("main form")

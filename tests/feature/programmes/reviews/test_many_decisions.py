@@ -170,6 +170,9 @@ def test_an_application_that_is_being_corrected_is_named_and_nothing_is_prepared
     page = browser.fill("programmes.decide_together", words, id=read.stage.id, expect=422)
     assert page.select_one("#applications-error").text.startswith("Beta: The applicant can correct")
     assert prepared(session) == []
+    alone = browser.get("programmes.prepare_decision", id=reviewed[1].id)
+    assert "Decide after that, or close them." in alone.text
+    assert not alone.select("main form")
 
 
 def test_what_a_former_colleague_prepared_is_taken_over_and_not_approved(
