@@ -44,6 +44,7 @@ def test_staff_begin_one_and_publish_it(browser, make, session):
     browser.sign_out()
     assert "Nye senteret" in browser.get("initiatives.initiative", slug=made.slug).text
     browser.sign_in(make.staff("programmes"))
+    make.HelpRequest()  # what another initiative was asked does not hold this one
     browser.press("initiatives.manage", "Make it a draft again", slug=made.slug)
     browser.sign_out()
     browser.get("initiatives.initiative", slug=made.slug, expect=404)
@@ -55,6 +56,7 @@ def test_a_draft_begun_by_mistake_is_thrown_away_with_all_that_it_has(browser, m
     told = make.InitiativePerson(initiative=draft).person.email
     make.CatalogueItem(initiative=draft)
     kept = make.InitiativePartner()
+    contract = make.InitiativeContract(partner=kept)
     theirs = {"initiative_id": kept.initiative.id, "event_id": make.Event().id}
     session.execute(initiative_event.insert().values(theirs))
     browser.sign_in(make.staff("programmes"))
@@ -68,6 +70,7 @@ def test_a_draft_begun_by_mistake_is_thrown_away_with_all_that_it_has(browser, m
     browser.press("initiatives.manage", "Throw the draft away", slug=draft.slug)
     assert session.scalars(select(Initiative)).all() == [kept.initiative]
     assert session.scalars(select(InitiativePartner)).all() == [kept]
+    assert session.scalars(select(InitiativeContract)).all() == [contract]
     assert session.scalars(select(initiative_event.c.initiative_id)).all() == [kept.initiative.id]
     assert session.scalars(select(OutgoingMail.recipient)).all() == [told]
     page = browser.get("initiatives.manage", slug=kept.initiative.slug)
@@ -142,12 +145,15 @@ def test_who_leaves_the_organisation_leaves_the_initiative(app, browser, make, s
     row = session.scalars(
         select(InitiativePerson).where(InitiativePerson.person_id == colleague.id)
     ).one()
+    for_another = make.InitiativePerson(person=colleague, organisation=make.Organisation())
     ids = (colleague.id, row.organisation_id)
     session.commit()
     with app.app_context(), transaction():
         signals.send(signals.AFFILIATION_ENDED, *ids, now=days(0))
     session.refresh(row)
     assert row.ended_at is not None
+    session.refresh(for_another)
+    assert for_another.ended_at is None
 
 
 def test_who_belongs_to_two_organisations_works_for_the_partner(browser, make, session, lead):

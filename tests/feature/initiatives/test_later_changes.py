@@ -29,10 +29,12 @@ def test_more_aid_than_the_company_read_of_is_taken_first(
 ):
     ask(browser, make, member, item)
     request, other = only(session), make.HelpRequest(declared=True)
+    questioned = make.HelpRequest(item=item, state=HelpState.QUESTIONED, declared=True)
     browser.sign_in(expert.person, now=NOW)
     browser.fill("initiatives.edit_item", {"worth_ore": worth}, id=item.id)
     answer(browser, request, expert.person)
     assert other.declared
+    assert questioned.declared == (state == "agreed")
     assert request.state is HelpState(state)
     assert (session.scalar(select(AidEntry)) is None) == (state == "offered")
 

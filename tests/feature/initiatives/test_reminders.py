@@ -89,6 +89,7 @@ def test_the_office_owes_an_answer_about_its_own_offers(written, make):
 
 def test_who_looks_after_an_initiative_hears_once_that_a_contract_ends(written, make, lead):
     make.InitiativePerson(initiative=lead.initiative, role=InitiativeRole.EXPERT)
+    make.InitiativePerson(initiative=lead.initiative, role=InitiativeRole.LEAD, ended_at=NOW)
     partner = make.InitiativePartner(
         initiative=lead.initiative, organisation=None, name="Berlin Cluster"
     )
@@ -118,6 +119,8 @@ def test_the_contract_of_a_partner_that_is_added_again_is_reminded_of(
     begun = {"partner": partner, "starts_on": date(2025, 1, 1)}
     make.InitiativeContract(**begun, ends_on=date(2026, 7, 1))
     make.InitiativeContract(**begun, ends_on=date(2026, 1, 1))
+    elsewhere = make.InitiativePartner(organisation=None, name="Berlin Cluster", left_on=TODAY)
+    make.InitiativeContract(partner=elsewhere, ends_on=date(2026, 6, 1))
     browser.sign_in(lead.person)
     if how == "registered":
         make.Organisation(display_name="Berlin Cluster")

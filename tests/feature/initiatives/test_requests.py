@@ -101,9 +101,10 @@ def test_who_goes_back_and_sends_the_same_again_finds_the_first(
     browser.fill("initiatives.ask", WISH, id=item.id)
     assert browser.response.location.endswith(str(first.id))
     browser.fill("initiatives.ask", WISH | {"quantity": "2"}, id=item.id)
+    browser.fill("initiatives.ask", WISH, id=make.CatalogueItem().id)
     at(NOW + timedelta(hours=1))
     browser.fill("initiatives.ask", WISH, id=item.id)
-    assert session.scalar(select(func.count()).select_from(HelpRequest)) == 3
+    assert session.scalar(select(func.count()).select_from(HelpRequest)) == 4
 
 
 def test_only_members_get_what_is_for_members(browser, make, session, item):
@@ -121,6 +122,9 @@ def test_only_members_get_what_is_for_members(browser, make, session, item):
 
 def test_a_year_has_only_so_many_hours(browser, make, session, member, item, expert):
     others = make.HelpRequest(item=item, quantity=12, state=HelpState.AGREED)
+    others.agreed_on = date(2026, 1, 1)
+    make.HelpRequest(item=item, state=HelpState.AGREED, agreed_on=date(2025, 12, 31))
+    make.HelpRequest(state=HelpState.AGREED)  # of another offer
     page = ask(browser, make, member, item, expect=422)
     assert "Left this year: 8." in page.select_one("#quantity-help").text
     assert "only 8" in page.select_one("#quantity-error").text

@@ -38,6 +38,9 @@ def test_an_article_is_scheduled_in_a_zone_and_taken_out_again(desk, session, br
     lead = desk.get("news.article", id=article.id).select_one(".lead").get_text(" ", strip=True)
     assert lead == "Scheduled Friday 20 March 2026 at 09:00 Amsterdam time"
     desk.get("news.story", slug=article.slug, expect=404)
+    desk.fill("news.edit_text", {"title": "A ferry with a cat"}, id=article.id)
+    desk.fill("news.publish_version", id=article.id)
+    assert article.updated_at == article.published_at, "no reader saw it change"
     desk.press("news.article", "Take out of the schedule", id=article.id)
     assert (article.state, article.published_at) == ("draft", None)
 

@@ -8,7 +8,7 @@ from PIL import Image
 from sqlalchemy import select
 
 from portal.models import ArticleRevision
-from tests.feature.news.writing import written
+from tests.feature.news.writing import WORDS, written
 
 
 def photograph():
@@ -79,6 +79,20 @@ def test_a_picture_is_seen_where_its_story_is_and_nowhere_else(desk, session, br
     assert browser.client.get(address).status_code == 404
     browser.sign_in(make.staff("programmes"))
     assert browser.client.get(address).status_code == 404
+
+
+@pytest.mark.usefixtures("noon")
+def test_a_proposer_sees_their_own_picture_and_not_that_of_the_editors_draft(
+    desk, session, another_browser, colleague
+):
+    another_browser.sign_in(colleague)
+    another_browser.fill("news.propose", WORDS | {"picture": photograph(), "decorative": "y"})
+    sent = session.scalars(select(ArticleRevision)).one()
+    another_browser.get("files.show", id=sent.picture_id)
+    desk.press("news.article", "Take it up", id=sent.article_id)
+    desk.fill("news.edit_text", {"picture": photograph()}, id=sent.article_id)
+    draft = session.scalars(select(ArticleRevision).filter_by(number=2)).one()
+    another_browser.get("files.show", id=draft.picture_id, expect=404)
 
 
 @pytest.mark.usefixtures("noon")

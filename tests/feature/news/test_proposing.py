@@ -4,6 +4,7 @@ import pytest
 from sqlalchemy import select, update
 
 from portal.models import Affiliation, Article, OutgoingMail, PersonState
+from tests.factories.base import days
 from tests.factories.members import LONG_AGO
 
 WORDS = {
@@ -58,6 +59,7 @@ def test_a_picture_that_a_preview_lost_is_missed(ours, session):
 
 def test_each_editor_hears_of_a_proposal_once(ours, make, session, editor):
     second = make.staff("editor")
+    make.StaffGrant(role="editor", ends_at=days(-1))
     make.staff("programmes")
     ours.fill("news.propose", WORDS)
     article = session.scalars(select(Article)).one()
@@ -113,6 +115,7 @@ def test_of_a_story_that_is_scheduled_it_is_not_said_that_it_is_published(
     ours, theirs, session, proposal
 ):
     theirs.press("news.article", "Take it up", id=proposal.id)
+    theirs.fill("news.edit_text", {"title": "A headline of the editors"}, id=proposal.id)
     theirs.press("news.article", "Send to review", id=proposal.id)
     theirs.fill("news.publish", {"at": "2199-01-20T09:00", "zone": "UTC"}, id=proposal.id)
     assert subjects(session)[-1] == "Your news will be published: “We won a prize”"
@@ -132,6 +135,18 @@ def test_of_a_story_that_was_out_it_is_never_said_that_it_was_not(theirs, sessio
     theirs.send("news.restore", id=proposal.id)
     theirs.fill("news.archive", id=proposal.id)
     assert subjects(session)[-1] == "Your news is published: “We won a prize”"
+
+
+def test_who_was_named_a_day_after_the_archive_hears_that_it_is_put_away_again(
+    theirs, session, proposal
+):
+    theirs.press("news.article", "Take it up", id=proposal.id)
+    theirs.fill("news.archive", id=proposal.id)
+    theirs.send("news.restore", id=proposal.id)
+    theirs.press("news.article", "Send to review", id=proposal.id)
+    theirs.fill("news.publish", {"at": "2199-01-20T09:00", "zone": "UTC"}, id=proposal.id)
+    theirs.fill("news.archive", id=proposal.id)
+    assert subjects(session)[-1] == "Your news is not published: “We won a prize”"
 
 
 def test_the_page_of_the_organisation_tells_the_outcome_in_its_own_words(
