@@ -5,7 +5,7 @@ from datetime import datetime, time
 from zoneinfo import ZoneInfo
 
 from portal.aid import policy
-from portal.aid.queries import accounts
+from portal.aid.queries import waiting
 from portal.aid.service.ledger import SOON
 from portal.core.hooks import hook_into
 from portal.core.wording import N_, Sentence
@@ -22,6 +22,17 @@ ENTRY = AdminEntry(
     rank=3,
     may=policy.manages_ledger,
 )
+NO_RATE = Line(
+    title=Sentence(N_("Enter today’s exchange rate")),
+    why=Sentence(N_("The portal knows none of the last seven days. Until then no aid is granted.")),
+    endpoint="aid.enter_rate",
+)
+NO_HISTORY = Line(
+    title=Sentence(N_("Confirm what companies were given before")),
+    why=Sentence(N_("A place or help that is aid waits for it.")),
+    endpoint="aid.index",
+    values={"_anchor": "unknown"},
+)
 
 
 def of_organisation(
@@ -37,16 +48,13 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
     """Ask the programme team who controls whom, and for what is due in the public register."""
     if not policy.manages_ledger(actor):
         return
-    links, places, grants, first, lacks_rate = accounts.waiting_for_team(
-        today=today(now=now), until=today(now=now + SOON)
+    links, places, grants, first, lacks_rate, lacks_history = waiting.waiting_for_team(
+        until=today(now=now + SOON), now=now
     )
     if lacks_rate:
-        yield Line(
-            title=Sentence(N_("Enter today’s exchange rate")),
-            why=Sentence(N_("The portal knows none of the last seven days. Until then nobody can"
-                            " accept an offer that brings aid.")),
-            endpoint="aid.enter_rate",
-        )  # fmt: skip
+        yield NO_RATE
+    if lacks_history:
+        yield NO_HISTORY
     if first:
         yield Line(
             title=Sentence(N_("Grants to enter or correct in the public register: %(number)s"),

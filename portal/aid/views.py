@@ -26,7 +26,7 @@ from portal.aid.forms import (
 )
 from portal.aid.notices import write_notice, write_rate_of
 from portal.aid.pasted_lines import LONGEST_TEXT, SHORTENED
-from portal.aid.queries import accounts
+from portal.aid.queries import accounts, waiting
 from portal.aid.queries import ledger as queries
 from portal.aid.service import ledger, schemes, undertakings
 from portal.aid.service.ledger import AidWords
@@ -61,7 +61,7 @@ def index() -> ResponseReturnValue:
         "aid/index.html",
         page=accounts.to_register(request.args.get("mark")),
         links=accounts.links_to_judge(),
-        unknown=accounts.unknown_histories(today=on),
+        unknown=waiting.unknown_histories(now=request_time()),
         places=accounts.places_to_value(today=on),
         schemes=queries.all_schemes(),
         lacks_rate=accounts.lacks_rate(on),

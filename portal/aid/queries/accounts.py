@@ -27,7 +27,6 @@ from portal.aid.rules import AidRoom, years_before
 from portal.core.errors import present
 from portal.extensions import db
 from portal.models import (
-    PENDING_DECISIONS,
     Actor,
     Agreement,
     AidEntry,
@@ -37,19 +36,12 @@ from portal.models import (
     AidNotice,
     AidScheme,
     Application,
-    ApplicationDecision,
-    ApplicationState,
-    Call,
-    CatalogueItem,
     Cohort,
     ControlLink,
-    HelpRequest,
-    HelpState,
     LinkState,
     Offer,
     OfferState,
     Organisation,
-    Outcome,
     Participation,
     ResultRow,
     StaffRole,
@@ -58,8 +50,6 @@ from portal.platform.exchange_rates import EURO, has_rate
 from portal.platform.paging import Order, PageOfRows, page
 
 Parent = aliased(Organisation)
-#: Requests for help that may be answered with a yes.
-UNANSWERED_HELP = (HelpState.ASKED, HelpState.QUESTIONED)
 #: So many lines stand on a page, and so many of what staff answer one after the other.
 LINES = 20
 #: Counts on a desk are capped at this number.
@@ -362,34 +352,6 @@ def links_to_judge() -> Sequence[ResultRow]:
     return db.session.execute(query).all()
 
 
-def waiting_for_team(*, today: date, until: date) -> Row[int, int, int, date | None, bool]:
-    """Count what waits for the programme team: links, places without worth, and grants to register.
-
-    With them comes the first day by which a grant has to be registered, unless it is after `until`,
-    and whether open offers bring aid that has no rate of exchange today.
-    """
-    links = select(ControlLink.id).where(waits_for_judgement()).limit(MOST_COUNTED).subquery()
-    due = (
-        select(AidNotice.register_due_on)
-        .join(AidNotice.entry)
-        .where(ledger.is_to_register())
-        .order_by(AidNotice.register_due_on)
-        .limit(MOST_COUNTED)
-        .subquery()
-    )
-    places = places_without_worth(today=today).limit(MOST_COUNTED).subquery()
-    query = select(
-        select(func.count()).select_from(links).scalar_subquery(),
-        select(func.count()).select_from(places).scalar_subquery(),
-        select(func.count()).select_from(due).scalar_subquery(),
-        select(func.min(due.c.register_due_on))
-        .where(due.c.register_due_on <= until)
-        .scalar_subquery(),
-        and_(select(AidHold.id).exists(), ~has_rate(EURO, today)),
-    )
-    return db.session.execute(query).one()
-
-
 def lacks_rate(today: date) -> bool:
     """Tell whether nothing can be granted in kroner today, for want of a rate of exchange."""
     return not db.session.scalar(select(has_rate(EURO, today)))
@@ -423,36 +385,3 @@ def notice(entry_id: UUID, *, actor: Actor) -> AidNotice:
     query = select(AidNotice).where(AidNotice.entry_id == entry_id)
     whole = joinedload(AidNotice.entry).joinedload(AidEntry.organisation)
     return present(db.session.scalar(query.options(whole)))
-
-
-def unknown_histories(*, today: date) -> Sequence[Organisation]:
-    """Return the organisations, linked ones included, whose earlier aid must still be confirmed."""
-    to_sign = (
-        select(Participation.organisation_id)
-        .join(Participation.agreement)
-        .where(awaits_signature(), cast(Agreement.support, String) != "[]")
-    )
-    asks_for_aid = (
-        select(HelpRequest.organisation_id)
-        .join(HelpRequest.item)
-        .where(HelpRequest.state.in_(UNANSWERED_HELP), CatalogueItem.scheme_id.is_not(None))
-    )
-    with_hold = select(AidHold.organisation_id)
-    waiting = or_(
-        *(Organisation.id.in_(each) for each in (with_hold, to_sign, asks_for_aid, next_in_line()))
-    )
-    ids = db.session.scalars(select(Organisation.id).where(waiting)).all()
-    return ledger.without_history(ledger.counted_with(*ids, on=today))[:LINES]
-
-
-def next_in_line() -> Select[UUID]:
-    """Select who may soon be offered a place that brings aid: by a decision, or from the list."""
-    brings_aid = select(Agreement.cohort_id).where(cast(Agreement.support, String) != "[]")
-    to_be_offered = exists().where(
-        ApplicationDecision.application_id == Application.id,
-        ApplicationDecision.state.in_(PENDING_DECISIONS),
-        ApplicationDecision.outcome == Outcome.OFFER,
-    )
-    waits = Application.state == ApplicationState.WAITLISTED
-    query = select(Application.organisation_id).join(Application.call)
-    return query.where(Call.cohort_id.in_(brings_aid), or_(waits, to_be_offered))

@@ -19,6 +19,7 @@ from portal.platform.cluster import today
 from portal.platform.exchange_rates import KRONER
 
 GIVEN_BACK = Sentence(N_("The place was given back."))
+WRITE_TO_US = N_("%(reason)s Write to us, and we see what can be done.")
 #: An event, and a kind of ticket.
 PLACE = "%(event)s, %(ticket)s"
 
@@ -78,9 +79,15 @@ def grant(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
     if company is None or ticket.aid_ore is None or ticket.aid_scheme is None:
         return
     names = {"event": Bilingual.of(delegate.event, "title"), "ticket": Bilingual.of(ticket, "name")}
-    value = AidValue.of(ticket.aid_ore, KRONER, on=today(now=now))
     words = AidWords(scheme=ticket.aid_scheme, purpose=in_both(Sentence(PLACE, names)))
-    ledger.grant(company, value, words, about=delegate, actor=actor, now=now)
+    try:
+        value = AidValue.of(ticket.aid_ore, KRONER, on=today(now=now))
+        ledger.grant(company, value, words, about=delegate, actor=actor, now=now)
+    except Refused as refusal:
+        if actor.is_staff_of_any:
+            raise
+        # A refusal stores nothing, so the office hears of it only from them.
+        raise Refused(Sentence(WRITE_TO_US, {"reason": refusal.reason})) from None
 
 
 def take_back(delegate: Delegate, *, actor: Actor, now: datetime) -> None:

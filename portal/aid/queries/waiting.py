@@ -1,0 +1,161 @@
+"""What waits for the programme team before aid can be granted, and after."""
+
+from collections.abc import Sequence
+from datetime import date, datetime
+from uuid import UUID
+
+from sqlalchemy import (
+    ColumnElement,
+    Row,
+    Select,
+    String,
+    and_,
+    cast,
+    exists,
+    func,
+    or_,
+    select,
+)  # fmt: skip
+
+from portal.aid.queries import ledger
+from portal.aid.queries.accounts import (
+    LINES,
+    MOST_COUNTED,
+    awaits_signature,
+    places_without_worth,
+    waits_for_judgement,
+)
+from portal.extensions import db
+from portal.models import (
+    PENDING_DECISIONS,
+    Agreement,
+    AidHistory,
+    AidHold,
+    AidNotice,
+    Application,
+    ApplicationDecision,
+    ApplicationState,
+    Call,
+    CatalogueItem,
+    ControlLink,
+    Delegate,
+    DelegateState,
+    Event,
+    EventState,
+    HelpRequest,
+    HelpState,
+    Organisation,
+    Outcome,
+    Participation,
+    TicketType,
+)
+from portal.platform import cluster
+from portal.platform.exchange_rates import EURO, has_rate
+
+#: Requests for help that may be answered with a yes.
+UNANSWERED_HELP = (HelpState.ASKED, HelpState.QUESTIONED)
+#: Delegates who may yet get a place.
+WITHOUT_PLACE = (DelegateState.REQUESTED, DelegateState.WAITLISTED, DelegateState.OFFERED)
+
+
+def waiting_for_team(*, until: date, now: datetime) -> Row[int, int, int, date | None, bool, bool]:
+    """Count what waits for the programme team: links, places without worth, and grants to register.
+
+    With them comes the first day by which a grant has to be registered, unless it is after `until`,
+    whether aid waits for a rate of exchange, and whether it waits for earlier aid to be confirmed.
+    """
+    today = cluster.today(now=now)
+    wanted = select(AidHold.id), asking_for_help(), tickets_with_aid(now=now)
+    links = select(ControlLink.id).where(waits_for_judgement()).limit(MOST_COUNTED).subquery()
+    due = (
+        select(AidNotice.register_due_on)
+        .join(AidNotice.entry)
+        .where(ledger.is_to_register())
+        .order_by(AidNotice.register_due_on)
+        .limit(MOST_COUNTED)
+        .subquery()
+    )
+    places = places_without_worth(today=today).limit(MOST_COUNTED).subquery()
+    query = select(
+        select(func.count()).select_from(links).scalar_subquery(),
+        select(func.count()).select_from(places).scalar_subquery(),
+        select(func.count()).select_from(due).scalar_subquery(),
+        select(func.min(due.c.register_due_on))
+        .where(due.c.register_due_on <= until)
+        .scalar_subquery(),
+        and_(or_(*(each.exists() for each in wanted)), ~has_rate(EURO, today)),
+        waits_for_history(now=now),
+    )
+    return db.session.execute(query).one()
+
+
+def unknown_histories(*, now: datetime) -> Sequence[Organisation]:
+    """Return the organisations, linked ones included, whose earlier aid must still be confirmed."""
+    to_sign = (
+        select(Participation.organisation_id)
+        .join(Participation.agreement)
+        .where(awaits_signature(), cast(Agreement.support, String) != "[]")
+    )
+    with_hold = select(AidHold.organisation_id)
+    kinds = with_hold, to_sign, asking_for_help(), next_in_line(), waiting_at_events(now=now)
+    waiting = or_(*(Organisation.id.in_(each) for each in kinds))
+    ids = db.session.scalars(select(Organisation.id).where(waiting)).all()
+    return ledger.without_history(ledger.counted_with(*ids, on=cluster.today(now=now)))[:LINES]
+
+
+def next_in_line() -> Select[UUID]:
+    """Select who may soon be offered a place that brings aid: by a decision, or from the list."""
+    brings_aid = select(Agreement.cohort_id).where(cast(Agreement.support, String) != "[]")
+    to_be_offered = exists().where(
+        ApplicationDecision.application_id == Application.id,
+        ApplicationDecision.state.in_(PENDING_DECISIONS),
+        ApplicationDecision.outcome == Outcome.OFFER,
+    )
+    waits = Application.state == ApplicationState.WAITLISTED
+    query = select(Application.organisation_id).join(Application.call)
+    return query.where(Call.cohort_id.in_(brings_aid), or_(waits, to_be_offered))
+
+
+def asking_for_help() -> Select[UUID]:
+    """Select the organisations that wait for an answer about help that is aid."""
+    return (
+        select(HelpRequest.organisation_id)
+        .join(HelpRequest.item)
+        .where(HelpRequest.state.in_(UNANSWERED_HELP), CatalogueItem.scheme_id.is_not(None))
+    )
+
+
+def tickets_with_aid(*, now: datetime) -> Select[UUID]:
+    """Select the tickets of events to come that are aid."""
+    to_come = Event.state == EventState.PUBLISHED, Event.ends_at > now
+    tickets = select(TicketType.id).join(TicketType.event)
+    return tickets.where(TicketType.aid_ore.is_not(None), *to_come)
+
+
+def waiting_at_events(*, now: datetime) -> Select[UUID | None]:
+    """Select the organisations that wait for a place at an event that is aid."""
+    return select(Delegate.organisation_id).where(
+        Delegate.ticket_id.in_(tickets_with_aid(now=now)), Delegate.state.in_(WITHOUT_PLACE)
+    )
+
+
+def waits_for_history(*, now: datetime) -> ColumnElement[bool]:
+    """Select whether a place at an event waits for earlier aid, or an offer for that of another.
+
+    A company's own earlier aid is asked for by the room that offers it a cohort or help.
+    """
+    at_events = waiting_at_events(now=now)
+    asking = select(Organisation.id.label("asks"), Organisation.id).where(
+        Organisation.id.in_(at_events.union(select(AidHold.organisation_id)))
+    )
+    together = ledger.counted_with_each(asking, on=cluster.today(now=now))
+    unknown = (
+        select(together.c.id)
+        .join(Organisation, Organisation.id == together.c.id)
+        .where(
+            or_(together.c.id != together.c.asks, together.c.asks.in_(at_events)),
+            ~exists().where(AidHistory.organisation_id == together.c.id),
+            Organisation.merged_into_id.is_(None),
+        )
+    )
+    return unknown.exists()
