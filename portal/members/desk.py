@@ -72,7 +72,7 @@ def tasks_of_staff(actor: Actor, *, now: datetime) -> Iterator[TaskQuery]:
         is_of_others = actor.is_outside(Organisation.id)
         yield join_requests().where(JoinRequest.person_id != actor.id)
         yield select_unconfirmed(actor.id)
-        yield enquiries()
+        yield enquiries(actor.id)
         yield pending_applications.select_to_decide(actor.id)
         yield staff_tasks.select_successions()
         yield staff_tasks.select_proposals().where(is_of_others)
@@ -161,8 +161,11 @@ def select_unconfirmed(person_id: UUID) -> TaskQuery:
     )
 
 
-def enquiries() -> TaskQuery:
-    """Select the enquiries that nobody took, the oldest first."""
+def enquiries(person_id: UUID) -> TaskQuery:
+    """Select the unanswered enquiries that no colleague has taken, the oldest first."""
+    colleagues = pending_applications.select_colleagues(person_id)
+    taken = MembershipEnquiry.state == EnquiryState.TAKEN
+    theirs = taken & MembershipEnquiry.handled_by_id.not_in(colleagues)
     return (
         select(
             literal(ANSWER).label("kind"),
@@ -171,7 +174,7 @@ def enquiries() -> TaskQuery:
             literal("").label("slug"),
             MembershipEnquiry.created_at.label("at"),
         )
-        .where(MembershipEnquiry.state == EnquiryState.NEW)
+        .where(or_(MembershipEnquiry.state == EnquiryState.NEW, theirs))
         .order_by(MembershipEnquiry.created_at)
     )
 

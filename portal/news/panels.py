@@ -45,7 +45,8 @@ def may_see_picture(id: UUID, *, actor: Actor | None) -> bool:
 def task_lines(*, actor: Actor, now: datetime) -> Iterator[Line]:
     """Say what waits for an editor, or for an editor's answer: at most one statement."""
     if policy.editor(actor):
-        yield from (review_line(row) for row in articles.waiting_for_editors())
+        for row in articles.waiting_for_editors():
+            yield draft_line(row) if row.state is ArticleState.DRAFT else review_line(row)
     elif policy.proposes(actor) and not actor.is_staff_of_any:
         yield from (awaited_line(row) for row in articles.unanswered_proposals(actor=actor))
 
@@ -58,6 +59,20 @@ def review_line(row: Row[UUID, ArticleState, datetime, str, str | None]) -> Line
     return Line(
         title=Sentence(N_("Review “%(title)s”"), values),
         why=Sentence(why if proposed else N_("It is ready to be read and published."), values),
+        endpoint="news.article",
+        values={"id": row.id},
+        since=row.edited_at,
+    )
+
+
+def draft_line(row: Row[UUID, ArticleState, datetime, str, str | None]) -> Line:
+    """Point an editor to a draft that somebody waits for."""
+    values = {"title": row.title, "organisation": row.organisation or ""}
+    proposed = N_("%(organisation)s proposed it, and waits for it to be published.")
+    sent_back = N_("Changes were asked for. You find them in its history.")
+    return Line(
+        title=Sentence(N_("Finish “%(title)s”"), values),
+        why=Sentence(proposed if row.organisation else sent_back, values),
         endpoint="news.article",
         values={"id": row.id},
         since=row.edited_at,

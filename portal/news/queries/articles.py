@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, func, or_, select
+from sqlalchemy import ColumnElement, Row, exists, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, joinedload, selectinload
 
 from portal.core.alphabet import organisation_key
@@ -261,7 +261,18 @@ def was_archived(article: Article) -> bool:
 
 
 def waiting_for_editors() -> Sequence[Row[UUID, ArticleState, datetime, str, str | None]]:
-    """Return what waits for an editor: proposals and articles in review, the longest first."""
+    """Return what waits for an editor, the longest first: proposals and articles in review.
+
+    Behind them come the drafts that a member waits for, or that were sent back.
+    """
+    sent_back = exists().where(
+        AuditEvent.subject_type == Article.__tablename__,
+        AuditEvent.subject_id == Article.id,
+        AuditEvent.action == NewsAction.RETURNED.value,
+    )
+    is_draft = Article.state == ArticleState.DRAFT
+    awaited = Article.published_at.is_(None) & (Article.proposed_for_id.is_not(None) | sent_back)
+    to_read = Article.state.in_([ArticleState.PROPOSED, ArticleState.IN_REVIEW])
     query = (
         select(
             Article.id, Article.state, Article.edited_at, ArticleRevision.title,
@@ -269,8 +280,8 @@ def waiting_for_editors() -> Sequence[Row[UUID, ArticleState, datetime, str, str
         )
         .join(ArticleRevision, IS_NEWEST)
         .outerjoin(Organisation, Organisation.id == Article.proposed_for_id)
-        .where(Article.state.in_([ArticleState.PROPOSED, ArticleState.IN_REVIEW]))
-        .order_by(Article.edited_at, Article.id)
+        .where(to_read | is_draft & awaited)
+        .order_by(is_draft, Article.edited_at, Article.id)
         .limit(ON_DESK)
     )  # fmt: skip
     return db.session.execute(query).all()

@@ -48,6 +48,8 @@ def application_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line | N
         return correction_line(row, begun=True)
     if row.asked_until and now < row.asked_until:
         return correction_line(row, begun=False)
+    if row.chooses_time:
+        return talk_line(row)
     draft, values = state is S.DRAFT, sentence_values(row)
     if draft and now >= row.closes_at:
         return None
@@ -76,6 +78,17 @@ def correction_line(row: ResultRow, *, begun: bool) -> Line:
         endpoint="programmes.send" if begun else "programmes.application",
         values={"id": row.id},
         due=until,
+    )
+
+
+def talk_line(row: ResultRow) -> Line:
+    """Return the line that asks an applicant to choose a time for its talk."""
+    values = sentence_values(row)
+    return Line(
+        title=Sentence(N_("Choose a time for our talk: “%(call)s”"), values),
+        why=Sentence(N_("For %(applicant)s. Times are free now."), values),
+        endpoint="programmes.take_interview_time",
+        values={"id": row.id},
     )
 
 

@@ -37,6 +37,7 @@ from portal.platform.auth.who import actor_of
 from portal.platform.organisations import BINDING, people_to_notify
 from portal.platform.paging import Order, PageOfRows, page
 from portal.programmes import policy
+from portal.programmes.queries.interviews import has_time_to_choose
 from portal.programmes.rules.answers import CORRECTED
 from portal.programmes.rules.applications import (
     CORRECTION,
@@ -121,6 +122,7 @@ def select_live_applications(actor: Actor, *, now: datetime) -> AnySelect | None
         Application.organisation_id, applicant, Application.submitted_at,
         Call.title_en, Call.title_nb, deadline, Call.zone, promised_on.label("decision_on"),
         Offer.expires_at, correct_by, asked_until, was_answered.label("was_answered"),
+        has_time_to_choose(now=now).label("chooses_time"),
     )  # fmt: skip
     statement = rows.where(Application.state.in_(unsettled)).order_by(Application.id.desc())
     return statement.limit(20)

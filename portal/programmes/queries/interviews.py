@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
@@ -51,6 +51,14 @@ def waiting_applications(stage: CallStage, *, now: datetime) -> Sequence[Applica
         ).exists(),
     )
     return db.session.scalars(statement.order_by(Application.id)).all()
+
+
+def has_time_to_choose(*, now: datetime) -> ColumnElement[bool]:
+    """Return what is true of an application that has no time for its talk while one is free."""
+    of_stage = select(InterviewTime.id).where(InterviewTime.stage_id == Application.stage_id)
+    taken = of_stage.where(InterviewTime.application_id == Application.id)
+    free = of_stage.where(InterviewTime.application_id.is_(None), InterviewTime.starts_at > now)
+    return (Application.state == ApplicationState.IN_REVIEW) & ~taken.exists() & free.exists()
 
 
 def taken_time(application: Application) -> InterviewTime | None:

@@ -3,8 +3,9 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import Affiliation, Invitation, MergeRecord
+from portal.models import Affiliation, Invitation, MembershipEnquiry, MergeRecord, PersonState
 from tests.factories.base import days
+from tests.feature.members.test_staff import WISH
 
 
 def test_an_invitation_from_staff_who_left_is_marked_until_it_is_sent_again(browser, session, make):
@@ -66,3 +67,32 @@ def test_only_those_who_may_renew_are_told_to(browser, make, role, renews):
     desk = browser.get("site.desk").text
     assert ("Renew it before it lapses" in desk) is renews
     assert ("unless a representative renews it" in desk) is not renews
+
+
+@pytest.mark.both_databases
+def test_an_enquiry_stays_with_who_took_it_while_they_work_here(browser, session, make):
+    taker, colleague = make.staff("membership"), make.staff("membership")
+    browser.fill("members.enquire", WISH)
+
+    def is_on_desk(reader):
+        browser.sign_in(reader)
+        return "would like to join" in browser.get("site.desk").text
+
+    browser.sign_in(taker)
+    browser.press(
+        "members.enquiry", "I will answer", id=session.scalar(select(MembershipEnquiry.id))
+    )
+    assert (is_on_desk(taker), is_on_desk(colleague)) == (True, False)
+    taker.state = PersonState.BLOCKED
+    assert is_on_desk(colleague)
+
+
+def test_a_request_for_another_kind_rests_once_notice_is_given(browser, make):
+    membership = make.Membership()
+    make.MembershipPeriod(membership=membership, from_on=days(-100).date(), to_on=days(265).date())
+    slug = membership.organisation.slug
+    browser.sign_in(make.colleague(membership.organisation))
+    browser.fill("members.ask_about_membership", slug=slug)
+    assert "With us" in browser.get("members.membership", slug=slug).text
+    browser.fill("members.resign", {"why": "We close.", "sure": "y"}, slug=slug)
+    assert "It rests while" in browser.get("members.membership", slug=slug).text

@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from uuid import UUID
 
-from sqlalchemy import String, case, cast, exists, literal, or_, select
+from sqlalchemy import Select, String, case, cast, exists, literal, or_, select
 
 from portal.members.desk_query import TaskQuery
 from portal.models import (
@@ -31,16 +31,7 @@ def select_to_decide(person_id: UUID) -> TaskQuery:
     own = select(Affiliation.organisation_id).where(
         Affiliation.person_id == person_id, Affiliation.ends_at.is_(None)
     )
-    colleagues = (
-        select(StaffGrant.person_id)
-        .join(StaffGrant.person)
-        .where(
-            StaffGrant.role.in_((StaffRole.MEMBERSHIP, StaffRole.ADMINISTRATOR)),
-            StaffGrant.ends_at.is_(None),
-            Person.state == PersonState.ACTIVE,
-            Person.id != person_id,
-        )
-    )
+    colleagues = select_colleagues(person_id)
     first, handler = MembershipApplication.first_approved_by_id, MembershipApplication.handler_id
     has_joined = exists().where(
         Affiliation.person_id == handler,
@@ -90,4 +81,18 @@ def select_own(organisation_ids: Collection[UUID]) -> TaskQuery:
             MembershipApplication.organisation_id.in_(organisation_ids),
         )
         .order_by(MembershipApplication.id)
+    )
+
+
+def select_colleagues(person_id: UUID) -> Select[UUID]:
+    """Select the others who look after membership today."""
+    return (
+        select(StaffGrant.person_id)
+        .join(StaffGrant.person)
+        .where(
+            StaffGrant.role.in_((StaffRole.MEMBERSHIP, StaffRole.ADMINISTRATOR)),
+            StaffGrant.ends_at.is_(None),
+            Person.state == PersonState.ACTIVE,
+            Person.id != person_id,
+        )
     )

@@ -33,7 +33,10 @@ LostOrganisation = aliased(Organisation)
 def select_successions(
     organisation_ids: Collection[UUID] | None = None,
 ) -> TaskQuery:
-    """Select the roles that need somebody new, in some organisations or in all."""
+    """Select the roles that need somebody new, in some organisations or in all.
+
+    An administrator's comes first: nobody in the organisation can see to it.
+    """
     rows = (
         select(
             literal(SUCCEED).label("kind"),
@@ -45,7 +48,7 @@ def select_successions(
         .join(Person, Person.id == Succession.person_id)
         .join(Organisation, Organisation.id == Succession.organisation_id)
         .where(Succession.state == SuccessionState.OPEN)
-        .order_by(Succession.created_at)
+        .order_by(Succession.role != AffiliationRole.ADMINISTRATOR, Succession.created_at)
     )
     if organisation_ids is None:
         return rows

@@ -70,3 +70,21 @@ def test_lists_lead_staff_to_their_own_application_as_its_applicants(browser, ma
     for name, id in lists.items():
         link = browser.get(f"programmes.{name}", id=id).find("a", string="Alpha")
         browser.open("GET", link["href"], expect=200)
+
+
+@pytest.mark.both_databases
+def test_an_applicant_is_asked_for_a_time_while_it_has_none_and_one_is_free(
+    browser, session, make, read, talk
+):
+    waiting, with_time = read("Beta", 50)[0].application, talk.application
+
+    def is_asked(application):
+        browser.sign_in(make.colleague(application.organisation))
+        return "Choose a time for our talk" in browser.get("site.desk").text
+
+    assert not is_asked(waiting)
+    talk.application = None
+    assert is_asked(waiting)
+    talk.application = with_time
+    session.add(InterviewTime(stage=read.stage, starts_at=days(4), minutes=30, place="A"))
+    assert not is_asked(with_time)
