@@ -1,6 +1,6 @@
 """An application from its draft to the receipt, as its people go through it."""
 
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from hashlib import sha256
 
 import pytest
@@ -97,6 +97,17 @@ def test_a_complete_draft_is_sent_frozen_and_confirmed_by_mail(
     )
     assert "You can correct it until" in session.scalars(select(OutgoingMail.text)).first()
     assert actions(session) == ["application.submitted"]
+
+
+def test_the_reference_has_the_year_that_it_is_where_the_call_is(browser, at, complete, founder):
+    night = datetime(2040, 12, 31, 23, 30, tzinfo=UTC)
+    call = complete.call
+    call.zone, call.closes_at = "Europe/Oslo", night + timedelta(days=1)
+    call.decision_on = night.date() + timedelta(days=30)
+    at(night)
+    browser.sign_in(founder, now=night)
+    browser.fill("programmes.send", {"confirm": "y"}, id=complete.id)
+    assert complete.reference == "APP-2041-0001"
 
 
 def test_the_page_of_a_sent_application_shows_what_was_sent_and_when_an_answer_comes(

@@ -95,6 +95,13 @@ def test_a_correction_waits_to_be_sent_on_the_desk_in_the_list_and_at_the_top(br
     assert told() == (False, False), "nothing is changed"
 
 
+def test_a_correction_that_lacks_a_required_answer_is_not_sent(browser, session, sent):
+    correct(browser, sent, short="")
+    page = browser.send("programmes.send", {"confirm": "y"}, id=sent.id, expect=409)
+    assert "Some answers are still missing." in page.text
+    assert revisions(session) == ["We make subtitles"]
+
+
 def test_changes_are_dropped_and_what_was_sent_stands(browser, session, sent):
     correct(browser, sent, short="We make cocoa", number="4")
     browser.press("programmes.application", "Drop the changes", id=sent.id)
@@ -248,6 +255,7 @@ def test_staff_are_warned_before_they_end_the_time_to_correct(
     assert "error" in autosave(browser, sent, "short", "We make coffee", version=2, expect=409)
     page = browser.send("programmes.send", {"confirm": "y"}, id=sent.id, expect=409)
     assert revisions(session) == ["We make subtitles"]
+    browser.send("programmes.drop_changes", id=sent.id, expect=409)
     page = browser.get("programmes.application", id=sent.id)
     assert "1 answer was changed and not sent in time." in page.text
     assert page.select_one("details ins")

@@ -85,6 +85,24 @@ def test_a_company_that_had_not_begun_may_and_no_other(
     browser.send("programmes.begin", {}, slug=call.slug, expect={409, 422})
 
 
+def test_more_time_is_for_one_call_and_opens_no_other_draft(
+    browser, make, call, company, founder, team
+):
+    other = make.Call(closed=True)
+    drafts = [
+        make.Application(call=other, organisation=company, state=ApplicationState.LAPSED),
+        make.Application(call=call, state=ApplicationState.LAPSED),
+    ]
+    browser.sign_in(team)
+    given = GIVEN | {"until": typed(days(3)), "organisation": company.display_name}
+    browser.fill("programmes.extensions", given, id=call.id)
+    assert [draft.state for draft in drafts] == [ApplicationState.LAPSED] * 2
+    browser.sign_in(founder)
+    ours = {"organisation": str(company.id)}
+    page = browser.send("programmes.begin", ours, slug=other.slug, expect=409)
+    assert "This call closed on" in page.text
+
+
 def test_staff_begin_after_the_deadline_for_who_has_more_time_and_for_no_other(
     browser, session, at, make, call, company, team
 ):
@@ -236,8 +254,9 @@ def test_a_page_that_was_opened_again_closes_by_itself_or_by_staff(
     autosave(browser, reviewed, "more", "Four", version=1, expect=409)
     reopen(another_browser, reviewed)
     autosave(browser, reviewed, "more", "Four", version=1)
-    browser.sign_in(founder, now=days(4))
-    at(days(4))
+    until = reviewed.reopening.until
+    browser.sign_in(founder, now=until)
+    at(until)
     told = autosave(browser, reviewed, "more", "Five", version=2, expect=409)
     assert told["error"].startswith("This could be corrected until")
 

@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import ApplicationState, DeadlineExtension, OutgoingMail
-from portal.programmes.jobs import lapse_drafts
+from portal.programmes.jobs import lapse_drafts, remind_of_drafts
 from tests.factories.base import days
 from tests.feature.programmes.records import actions, mails
 
@@ -76,7 +76,7 @@ def test_while_the_call_is_open_a_draft_goes_on_until_it_closes(
 
 
 def test_who_sent_the_application_meanwhile_keeps_the_time(
-    browser, another_browser, session, make, call, company, founder, give
+    browser, another_browser, session, at, make, call, company, founder, give
 ):
     draft = make.Application(call=call, organisation=company, state=ApplicationState.LAPSED)
     make.Answer(application_id=draft.id, key="short", value="We make subtitles.")
@@ -88,6 +88,9 @@ def test_who_sent_the_application_meanwhile_keeps_the_time(
     assert not page.select("form[action$='/take-back']")
     browser.send("programmes.take_extension_back", id=extension.id, expect=409)
     assert draft.closes_at == extension.until > call.closes_at
+    at(days(0) + timedelta(minutes=5))
+    give(call)  # five minutes more
+    browser.send("programmes.take_extension_back", id=extension.id, expect=409)
 
 
 def test_who_had_sent_it_before_loses_the_time(browser, make, call, company, founder, give):
@@ -136,3 +139,43 @@ def test_what_was_sent_before_it_was_given_again_does_not_keep_the_time(
     give(call)
     take_back(browser, call)
     assert sent.closes_at == call.closes_at
+
+
+def test_the_deadline_of_the_call_counts_again_for_more_time_and_for_reminders(
+    browser, session, at, make, company, founder, give
+):
+    call = make.Call(closes_at=days(2), zone="UTC")
+    make.Application(call=call, organisation=company, created_at=days(-30))
+    give(call)
+    take_back(browser, call)
+    sooner = {
+        "organisation": company.display_name, "until": f"{days(1):%Y-%m-%dT%H:%M}",
+        "reason": "You were ill.",
+    }  # fmt: skip
+    page = browser.fill("programmes.extensions", sooner, id=call.id, expect=422)
+    assert "already. Choose a later time." in page.select_one("#until-error").text
+    at(call.closes_at - timedelta(hours=20))
+    session.commit()
+    with browser.app.app_context():
+        remind_of_drafts()
+    assert actions(session)[-1] == "application.reminded"
+
+
+def test_what_was_sent_by_others_or_to_another_call_does_not_keep_the_time(
+    browser, make, call, company, founder, give
+):
+    other = make.Call(closed=True, zone="UTC")
+    version = make.questions(other, "short")
+    give(other)
+    give(call)
+    for sent in (
+        make.Application(call=other, organisation=company, sent=True),
+        make.Application(call=call, sent=True),
+    ):
+        make.ApplicationRevision(
+            application_id=sent.id, submitted_by_id=founder.id, submitted_at=days(1),
+            form_version_id=version.id,
+        )  # fmt: skip
+    take_back(browser, call)
+    page = browser.get("programmes.extensions", id=call.id)
+    assert "Nobody has more time than others." in page.text

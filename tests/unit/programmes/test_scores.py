@@ -22,6 +22,11 @@ def test_a_review_is_worth_what_was_scored_by_its_weight(team, market, worth):
     assert scores.review_score({TEAM: 2, MARKET: 1}, {TEAM: team, MARKET: market}) == worth
 
 
+@pytest.mark.parametrize(("weight", "worth"), [(59, None), (60, 75)])
+def test_a_review_counts_from_60_per_cent_of_the_weight(weight, worth):
+    assert scores.review_score({TEAM: weight, MARKET: 100 - weight}, {TEAM: 4}) == worth
+
+
 def test_what_is_not_counted_changes_nothing():
     weights = {TEAM: 1, MARKET: 0}
     assert scores.review_score(weights, {TEAM: 3, MARKET: 1}) == 50
@@ -41,7 +46,7 @@ def test_a_cut_through_a_tie_names_the_tied_and_puts_none_of_them_above():
     assert (cut.above, cut.tied) == ({A}, {B, C})
     clean = scores.cut_after(ranked, 3)
     assert (clean.above, clean.tied) == ({A, B, C}, set())
-    assert scores.cut_after(ranked, 9).above == {A, B, C, D}
+    assert scores.cut_after(ranked, 4).above == scores.cut_after(ranked, 9).above == {A, B, C, D}
 
 
 def test_it_is_told_whose_place_hangs_on_one_reviewer():
@@ -49,6 +54,13 @@ def test_it_is_told_whose_place_hangs_on_one_reviewer():
     ranked = [(A, 90.0), (B, 60.0), (C, 50.0)]
     influence = scores.reviewer_influence(ranked, reviews, places=2)
     assert (influence[ANN], influence[EVA]) == ({B, C}, set())
+
+
+@pytest.mark.parametrize(("places", "changed"), [(1, {A}), (2, set())])
+def test_who_would_be_tied_at_0_without_a_reviewer_needs_room_for_both(places, changed):
+    reviews = {A: {ANN: 80.0, BO: 0.0}, B: {BO: 0.0}}
+    influence = scores.reviewer_influence([(A, 40.0), (B, 0.0)], reviews, places=places)
+    assert influence[ANN] == changed
 
 
 @settings(max_examples=60, derandomize=True, deadline=None)

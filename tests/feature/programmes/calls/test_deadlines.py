@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.core import clock
-from portal.models import OutgoingMail, Reminder
+from portal.models import DeadlineExtension, OutgoingMail, Reminder
 from portal.programmes import jobs
 from tests.feature.programmes.records import mails
 
@@ -47,6 +47,16 @@ def test_whoever_has_a_draft_is_told_of_a_later_deadline(browser, session, make,
     text = session.scalars(select(OutgoingMail.text)).first()
     assert "no longer on Friday 10\N{NO-BREAK SPACE}April 2026 at\N{NO-BREAK SPACE}12:00" in text
     assert f"/programmes/applications/{begun.id}" in text
+
+
+def test_who_has_even_more_time_is_not_told(browser, session, draft, begun):
+    extension = DeadlineExtension(
+        call=draft, organisation=begun.organisation, until=datetime(2026, 4, 16, tzinfo=UTC),
+        reason="You were ill.", granted_by_id=draft.contact.id,
+    )  # fmt: skip
+    session.add(extension)
+    browser.fill("programmes.edit_call", LATER, id=draft.id)
+    assert mails(session) == []
 
 
 def test_one_move_is_told_once_and_another_once_more(browser, session, draft, begun):

@@ -1,10 +1,11 @@
-"""The score of an application orders the waiting list, and stands in the file of scores."""
+"""The score of an application draws the line, orders the waiting list, and stands in a file."""
 
 import csv
 
+import pytest
 from sqlalchemy import select
 
-from portal.models import Application
+from portal.models import Application, ApplicationState, ReviewState
 from tests.support.spreadsheets import read_csv
 
 
@@ -24,15 +25,16 @@ def test_several_join_the_waiting_list_by_score(browser, session, team, colleagu
     assert session.scalars(in_order).all() == ["Best", "Middle", "Weak"]
 
 
-def test_the_file_has_the_score_that_was_agreed(browser, team, read):
+@pytest.mark.parametrize("agreed", [90, 0])
+def test_the_file_has_the_score_that_was_agreed(browser, team, read, agreed):
     application = read("Alfa", 40.0, 50.0)[0].application
     browser.sign_in(team)
     browser.fill(
-        "programmes.agree_on_score", {"agreed": "90", "reason": "Panel"}, id=application.id
+        "programmes.agree_on_score", {"agreed": str(agreed), "reason": "Panel"}, id=application.id
     )
     browser.get("programmes.export_scores", id=read.stage.id, kind="csv")
     _heading, *rows = csv.reader(browser.response.text.splitlines(), delimiter=";")
-    assert [(float(row[-2]), row[-1]) for row in rows] == [(90, "Panel")] * 2
+    assert [(float(row[-2]), row[-1]) for row in rows] == [(agreed, "Panel")] * 2
 
 
 def test_the_file_has_an_agreed_score_that_rests_on_no_review(browser, session, team, read):
@@ -44,3 +46,40 @@ def test_the_file_has_an_agreed_score_that_rests_on_no_review(browser, session, 
     browser.get("programmes.export_scores", id=read.stage.id, kind="csv")
     rows = read_csv(browser.response.data)
     assert {row["Applicant"]: row["Score of the application"] for row in rows}["Beta"] == 90
+
+
+def line_after_one(browser, read):
+    return browser.get("programmes.stage", id=read.stage.id, places=1).text
+
+
+def test_who_went_on_keeps_a_place_above_the_line_and_who_ended_here_does_not(
+    browser, make, team, read
+):
+    best = read("Alfa", 90.0)[0].application
+    read("Beta", 60.0)
+    read("Gamma", 60.0)
+    best.state = ApplicationState.WITHDRAWN
+    browser.sign_in(team)
+    assert "have to choose: Beta, Gamma." in line_after_one(browser, read)
+    best.stage = make.CallStage(call=read.stage.call, position=2)
+    assert "have to choose" not in line_after_one(browser, read)
+
+
+def test_no_place_hangs_on_a_reviewer_once_its_score_is_agreed(browser, team, read):
+    generous, _strict, _third = read("Alfa", 100.0, 50.0, 50.0)
+    read("Beta", 60.0, 60.0)
+    browser.sign_in(team)
+    told = f"Without {generous.reviewer.person.name} these places change: Alfa, Beta."
+    assert told in line_after_one(browser, read)
+    agreed = {"agreed": "70", "reason": "Panel"}
+    browser.fill("programmes.agree_on_score", agreed, id=generous.application_id)
+    assert "No place hangs on a single reviewer." in line_after_one(browser, read)
+
+
+def test_no_place_hangs_on_a_review_that_does_not_count(browser, team, read):
+    void = read("Alfa", 80.0, 80.0, 0.0)[-1]
+    read("Beta", 60.0, 60.0)
+    void.state = ReviewState.VOID
+    read.update(void)
+    browser.sign_in(team)
+    assert "No place hangs on a single reviewer." in line_after_one(browser, read)
