@@ -49,7 +49,7 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
     if not policy.manages_ledger(actor):
         return
     links, places, grants, first, lacks_rate, lacks_history = waiting.waiting_for_team(
-        until=today(now=now + SOON), now=now
+        until=today(now=now + SOON), actor=actor, now=now
     )
     if lacks_rate:
         yield NO_RATE

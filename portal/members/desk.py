@@ -18,7 +18,7 @@ from portal.members.memberships.queries import (
     proposed_exclusions,
     renewals,
 )
-from portal.members.organisations.queries import domain_tasks, staff_tasks
+from portal.members.organisations.queries import domain_tasks, senders, staff_tasks
 from portal.members.privacy.queries import open_requests
 from portal.models import (
     Actor,
@@ -77,7 +77,7 @@ def tasks_of_staff(actor: Actor, *, now: datetime) -> Iterator[TaskQuery]:
         yield staff_tasks.select_successions()
         yield staff_tasks.select_proposals().where(is_of_others)
         yield staff_tasks.select_register_news().where(is_of_others)
-        yield staff_tasks.select_merges(actor.id)
+        yield staff_tasks.select_merges(actor.id, of_staff=policy.administrator(actor))
         yield open_requests.select_open_requests(actor.id)
         yield domain_tasks.select_unverified().where(is_of_others)
         yield proposed_exclusions.select_to_decide(actor.id)
@@ -246,6 +246,7 @@ def invitations(person_id: UUID, *, now: datetime) -> TaskQuery:
             Invitation.email.in_(select_proven(person_id)),
             Invitation.state == InvitationState.PENDING,
             Invitation.expires_at > now,
+            senders.is_from_inviter(now=now),
         )
         .order_by(Invitation.expires_at)
     )

@@ -69,7 +69,7 @@ def draft_line(row: Row[UUID, ArticleState, datetime, str, str | None]) -> Line:
     """Point an editor to a draft that somebody waits for."""
     values = {"title": row.title, "organisation": row.organisation or ""}
     proposed = N_("%(organisation)s proposed it, and waits for it to be published.")
-    sent_back = N_("Changes were asked for. You find them in its history.")
+    sent_back = N_("It was sent back for changes. See its history.")
     return Line(
         title=Sentence(N_("Finish “%(title)s”"), values),
         why=Sentence(proposed if row.organisation else sent_back, values),

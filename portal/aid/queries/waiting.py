@@ -28,6 +28,7 @@ from portal.aid.queries.accounts import (
 from portal.extensions import db
 from portal.models import (
     PENDING_DECISIONS,
+    Actor,
     Agreement,
     AidHistory,
     AidHold,
@@ -58,7 +59,9 @@ UNANSWERED_HELP = (HelpState.ASKED, HelpState.QUESTIONED)
 WITHOUT_PLACE = (DelegateState.REQUESTED, DelegateState.WAITLISTED, DelegateState.OFFERED)
 
 
-def waiting_for_team(*, until: date, now: datetime) -> Row[int, int, int, date | None, bool, bool]:
+def waiting_for_team(
+    *, until: date, actor: Actor, now: datetime
+) -> Row[int, int, int, date | None, bool, bool]:
     """Count what waits for the programme team: links, places without worth, and grants to register.
 
     With them comes the first day by which a grant has to be registered, unless it is after `until`,
@@ -84,7 +87,7 @@ def waiting_for_team(*, until: date, now: datetime) -> Row[int, int, int, date |
         .where(due.c.register_due_on <= until)
         .scalar_subquery(),
         and_(or_(*(each.exists() for each in wanted)), ~has_rate(EURO, today)),
-        waits_for_history(now=now),
+        waits_for_history(actor=actor, now=now),
     )
     return db.session.execute(query).one()
 
@@ -139,7 +142,7 @@ def waiting_at_events(*, now: datetime) -> Select[UUID | None]:
     )
 
 
-def waits_for_history(*, now: datetime) -> ColumnElement[bool]:
+def waits_for_history(*, actor: Actor, now: datetime) -> ColumnElement[bool]:
     """Select whether a place at an event waits for earlier aid, or an offer for that of another.
 
     A company's own earlier aid is asked for by the room that offers it a cohort or help.
@@ -156,6 +159,7 @@ def waits_for_history(*, now: datetime) -> ColumnElement[bool]:
             or_(together.c.id != together.c.asks, together.c.asks.in_(at_events)),
             ~exists().where(AidHistory.organisation_id == together.c.id),
             Organisation.merged_into_id.is_(None),
+            actor.is_outside(Organisation.id),
         )
     )
     return unknown.exists()

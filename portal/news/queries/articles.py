@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, exists, func, or_, select
+from sqlalchemy import ColumnElement, Row, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, joinedload, selectinload
 
 from portal.core.alphabet import organisation_key
@@ -265,13 +265,21 @@ def waiting_for_editors() -> Sequence[Row[UUID, ArticleState, datetime, str, str
 
     Behind them come the drafts that a member waits for, or that were sent back.
     """
-    sent_back = exists().where(
-        AuditEvent.subject_type == Article.__tablename__,
-        AuditEvent.subject_id == Article.id,
-        AuditEvent.action == NewsAction.RETURNED.value,
+    steps = NewsAction.SUBMITTED.value, NewsAction.RETURNED.value, NewsAction.ARCHIVED.value
+    last_step = (
+        select(AuditEvent.action)
+        .where(
+            AuditEvent.subject_type == Article.__tablename__, AuditEvent.subject_id == Article.id
+        )
+        .where(AuditEvent.action.in_(steps))
+        .order_by(AuditEvent.seq.desc())
+        .limit(1)
+        .scalar_subquery()
     )
+    was_put_away = last_step.is_not_distinct_from(NewsAction.ARCHIVED.value)
+    proposed = Article.proposed_for_id.is_not(None) & ~was_put_away
+    awaited = proposed | (last_step == NewsAction.RETURNED.value)
     is_draft = Article.state == ArticleState.DRAFT
-    awaited = Article.published_at.is_(None) & (Article.proposed_for_id.is_not(None) | sent_back)
     to_read = Article.state.in_([ArticleState.PROPOSED, ArticleState.IN_REVIEW])
     query = (
         select(

@@ -296,6 +296,7 @@ def select_ties_to_judge(actor: Actor, *, now: datetime) -> AnySelect | None:
     """Select the stages in which reviews wait until the team has judged their reviewers' ties."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
+    running = select(CallStage.id).join(CallStage.call).where(Call.state == CallState.PUBLISHED)
     return (
         ConflictOfInterest.visible_to(actor)
         .join(ConflictOfInterest.application)
@@ -303,7 +304,8 @@ def select_ties_to_judge(actor: Actor, *, now: datetime) -> AnySelect | None:
         .join(Review.reviewer)
         .join(Review.stage)
         .join(Application.call)
-        .where(ConflictOfInterest.state == ConflictState.OPEN, is_owed())
+        .where(Review.stage_id.in_(running.correlate(None)), is_owed())
+        .where(ConflictOfInterest.state == ConflictState.OPEN)
         .where(Reviewer.person_id == ConflictOfInterest.person_id, Reviewer.person_id != actor.id)
         .where(actor.is_outside(Application.organisation_id))
         .with_only_columns(

@@ -8,6 +8,7 @@ from tests.factories.base import days
 from tests.feature.members.test_staff import WISH
 
 
+@pytest.mark.both_databases
 def test_an_invitation_from_staff_who_left_is_marked_until_it_is_sent_again(browser, session, make):
     company, sender, guest = make.Organisation(), make.staff("membership"), make.Person()
     browser.sign_in(sender)
@@ -18,6 +19,7 @@ def test_an_invitation_from_staff_who_left_is_marked_until_it_is_sent_again(brow
     browser.press("members.staff_person", "End", id=sender.id)
 
     browser.sign_in(guest)
+    assert "Accept the invitation" not in browser.get("site.desk").text
     page = browser.get("members.invitation", key=invitation.id)
     assert "may not invite people any more" in page.text
     assert [each.text for each in page.select("main button")] == ["Decline"]
@@ -26,6 +28,7 @@ def test_an_invitation_from_staff_who_left_is_marked_until_it_is_sent_again(brow
     assert "until you send it again" in browser.get("members.people", slug=company.slug).text
     browser.press("members.people", "Send again", slug=company.slug)
     browser.sign_in(guest)
+    assert "Accept the invitation" in browser.get("site.desk").text
     browser.press("members.invitation", "Accept", key=invitation.id)
 
 
@@ -34,6 +37,8 @@ def test_staff_do_not_invite_themselves(browser, make):
     answers = {"email": staff.email, "role": "member"}
     page = browser.fill("members.invite", answers, slug=make.Organisation().slug, expect=422)
     assert "This is your own address." in page.select_one("#email-error").text
+    sent = make.Invitation(email=staff.email)
+    browser.send("members.resend_invitation", slug=sent.organisation.slug, id=sent.id, expect=409)
 
 
 @pytest.mark.both_databases
@@ -57,6 +62,7 @@ def test_a_merge_that_ends_a_staff_role_is_offered_to_administrators(browser, se
         page = browser.get("members.merge", id=merge.id)
         assert bool(page.select("form[action$='/approve']")) is may
         assert ("Only an administrator of the portal" in page.text) is not may
+        assert ("here twice?" in browser.get("site.desk").text) is may
 
 
 @pytest.mark.parametrize(("role", "renews"), [("member", False), ("representative", True)])
@@ -87,7 +93,7 @@ def test_an_enquiry_stays_with_who_took_it_while_they_work_here(browser, session
     assert is_on_desk(colleague)
 
 
-def test_a_request_for_another_kind_rests_once_notice_is_given(browser, make):
+def test_a_request_for_another_kind_is_not_answered_once_notice_is_given(browser, make):
     membership = make.Membership()
     make.MembershipPeriod(membership=membership, from_on=days(-100).date(), to_on=days(265).date())
     slug = membership.organisation.slug
@@ -95,4 +101,4 @@ def test_a_request_for_another_kind_rests_once_notice_is_given(browser, make):
     browser.fill("members.ask_about_membership", slug=slug)
     assert "With us" in browser.get("members.membership", slug=slug).text
     browser.fill("members.resign", {"why": "We close.", "sure": "y"}, slug=slug)
-    assert "It rests while" in browser.get("members.membership", slug=slug).text
+    assert "It is not answered once" in browser.get("members.membership", slug=slug).text

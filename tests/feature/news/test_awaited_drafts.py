@@ -16,7 +16,10 @@ def test_one_that_was_sent_back(browser, session, make):
     browser.sign_in(reader)
     browser.fill("news.send_back", {"note": "The date is wrong."}, id=article.id)
     browser.sign_in(writer)
-    assert "Changes were asked for." in browser.get("site.desk").text
+    assert "sent back for changes" in browser.get("site.desk").text
+    browser.fill("news.archive", id=article.id)
+    browser.press("news.article", "Bring back as a draft", id=article.id)
+    assert "Finish “" not in browser.get("site.desk").text
 
 
 def test_one_that_a_member_proposed_until_it_is_put_away(browser, session, make):
@@ -26,4 +29,5 @@ def test_one_that_a_member_proposed_until_it_is_put_away(browser, session, make)
     assert "Nordlys proposed it, and waits" in browser.get("site.desk").text
     browser.fill("news.archive", id=article.id)
     assert article.state is ArticleState.ARCHIVED
+    browser.press("news.article", "Bring back as a draft", id=article.id)
     assert "Nordlys proposed it" not in browser.get("site.desk").text

@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from uuid import UUID
 
-from sqlalchemy import Select, func, literal, select
+from sqlalchemy import Select, exists, func, literal, select
 from sqlalchemy.orm import aliased
 
 from portal.members.desk_query import TaskQuery
@@ -18,6 +18,7 @@ from portal.models import (
     Person,
     PersonState,
     ProposalState,
+    StaffGrant,
     Succession,
     SuccessionState,
 )
@@ -87,9 +88,12 @@ def select_register_news() -> TaskQuery:
     )
 
 
-def select_merges(person_id: UUID) -> TaskQuery:
-    """Select what another of the staff proposed to bring together, the oldest first."""
-    return (
+def select_merges(person_id: UUID, *, of_staff: bool = True) -> TaskQuery:
+    """Select what another of the staff proposed to bring together, the oldest first.
+
+    Only with `of_staff` are merges among them that would end a role in the staff.
+    """
+    rows = (
         select(
             literal(BRING_TOGETHER).label("kind"),
             MergeRecord.id,
@@ -105,6 +109,10 @@ def select_merges(person_id: UUID) -> TaskQuery:
         )
         .order_by(MergeRecord.created_at)
     )
+    ends_role = exists().where(
+        StaffGrant.person_id == MergeRecord.lost_person_id, StaffGrant.ends_at.is_(None)
+    )
+    return rows if of_staff else rows.where(~ends_role)
 
 
 def people_to_name(organisation_id: UUID) -> dict[str, list[object]]:

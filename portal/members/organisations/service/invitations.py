@@ -1,6 +1,5 @@
 """Invitations: a letter to one address that lets its owner join one organisation."""
 
-from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from uuid import UUID
@@ -66,8 +65,7 @@ def invite(
     affiliations.lock(organisation.id)
     require_unmerged(organisation.id)
     refuse_needless(organisation, wish.email)
-    own = select(EmailAddress.id).filter_by(person_id=actor.id, address=wish.email)
-    if db.session.scalar(own):
+    if is_own_address(wish.email, actor=actor):
         raise Mistake("email", OWN_ADDRESS)
     if reason := seats.cannot_add_person(organisation.id, now=now):
         raise Mistake("email", reason)
@@ -94,6 +92,12 @@ def invite(
         about=invitation_audit_context(row, actor=actor),
     )
     return row, token
+
+
+def is_own_address(email: str, *, actor: Actor) -> bool:
+    """Tell whether somebody would invite themselves: they could not accept that."""
+    own = select(EmailAddress.id).filter_by(person_id=actor.id, address=email)
+    return db.session.scalar(own) is not None
 
 
 def refuse_needless(organisation: Organisation, email: str) -> None:
@@ -125,6 +129,8 @@ def resend(row: Invitation, *, key: UUID | None = None, actor: Actor, now: datet
     """
     if not INVITATION.offers("revoke", row, actor=actor):
         raise NotAllowed
+    if is_own_address(row.email, actor=actor):
+        raise Refused(OWN_ADDRESS)
     if is_repeat(key, row.id, now=now):
         return ""
     if row.invited_by_id != actor.id:  # the letter would give another's words as theirs
@@ -183,12 +189,6 @@ def accept_invitation(row: Invitation, *, actor: Actor, now: datetime) -> Affili
 def sender_may_invite(row: Invitation, *, now: datetime) -> bool:
     """Tell whether whoever sent an invitation may still let people in."""
     return policy.manages_invitation(actor_of(row.invited_by, now=now), row)
-
-
-def former_senders(rows: Iterable[Invitation], *, now: datetime) -> set[UUID]:
-    """Return who sent some of an organisation's invitations, and may not invite any more."""
-    one_of_each = {row.invited_by_id: row for row in rows}
-    return {id for id, row in one_of_each.items() if not sender_may_invite(row, now=now)}
 
 
 def decline_invitation(row: Invitation, *, actor: Actor, now: datetime) -> None:

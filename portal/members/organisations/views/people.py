@@ -14,7 +14,7 @@ from portal.members.organisations.forms.people import (
     InviteForm,
     RoleForm,
 )
-from portal.members.organisations.queries import organisations, seats
+from portal.members.organisations.queries import organisations, seats, senders
 from portal.members.organisations.service import affiliations, invitations, join_requests
 from portal.models import Affiliation, Invitation, InvitationState, JoinRequest, Organisation
 from portal.web.access import allows, current_actor, find_actor_if_known, request_time, sees
@@ -28,13 +28,14 @@ def people(organisation: Organisation) -> ResponseReturnValue:
     actor = current_actor()
     manages = policy.manages_people(actor, organisation)
     invited = organisations.invitations(organisation.id, actor=actor) if manages else ()
-    from_others = [row for row in invited if row.invited_by_id != actor.id]
     return render_template(
         "members/people.html",
         organisation=organisation,
         people=organisations.active_people(organisation.id, actor=actor),
         invitations=invited,
-        former_senders=invitations.former_senders(from_others, now=request_time()),
+        former_senders=senders.former_senders(organisation.id, now=request_time())
+        if invited
+        else (),
         requests=organisations.join_requests(organisation.id, actor=actor) if manages else (),
         manages=manages,
         resend=KeyedButton(),

@@ -1,0 +1,44 @@
+"""Whether those who sent invitations may still invite, for lists of many."""
+
+from collections.abc import Collection
+from datetime import datetime
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, exists, select
+
+from portal.extensions import db
+from portal.models import (
+    Affiliation,
+    AffiliationRole,
+    Invitation,
+    InvitationState,
+    Person,
+    PersonState,
+    StaffGrant,
+    StaffRole,
+)
+from portal.platform.auth.roles import in_force
+
+
+def is_from_inviter(*, now: datetime) -> ColumnElement[bool]:
+    """Return what is true of an invitation whose sender passes `policy.manages_invitation`."""
+    of_office = exists().where(
+        StaffGrant.person_id == Invitation.invited_by_id,
+        StaffGrant.role.in_((StaffRole.MEMBERSHIP, StaffRole.ADMINISTRATOR)),
+        *in_force(StaffGrant, now=now),
+    )
+    administers = exists().where(
+        Affiliation.person_id == Invitation.invited_by_id,
+        Affiliation.organisation_id == Invitation.organisation_id,
+        Affiliation.role == AffiliationRole.ADMINISTRATOR,
+        *in_force(Affiliation, now=now),
+    )
+    return Invitation.invited_by.has(Person.state == PersonState.ACTIVE) & (of_office | administers)
+
+
+def former_senders(organisation_id: UUID, *, now: datetime) -> Collection[UUID]:
+    """Return who sent invitations that wait in an organisation, and may not invite any more."""
+    waiting = select(Invitation.invited_by_id).filter_by(
+        organisation_id=organisation_id, state=InvitationState.PENDING
+    )
+    return set(db.session.scalars(waiting.where(~is_from_inviter(now=now))))
