@@ -249,7 +249,7 @@ def moved(now: datetime) -> None:
 
 def test_the_members_voted_last_spring_vote_now_and_will_elect(demo_app: Flask) -> None:
     states = db.session.scalars(select(Ballot.state).order_by(Ballot.opens_at)).all()
-    assert [state.value for state in states] == ["certified", "open", "scheduled", "scheduled"]
+    assert [state.value for state in states] == ["certified"] * 2 + ["open"] + ["scheduled"] * 2
 
 
 def test_every_indicator_that_is_worked_out_has_a_value(demo_app: Flask) -> None:

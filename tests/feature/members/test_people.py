@@ -201,7 +201,10 @@ def test_an_invitation_ends_with_the_right_of_who_sent_it(
     make.colleague(firm)
     session.scalar(select(Affiliation).where(Affiliation.person_id == boss.id)).ends_at = BEFORE
     another_browser.sign_in(make.Person(email="new@example.org"))
-    press(another_browser, address, "Accept", expect=409)
+    assert "may not invite people any more" in another_browser.open("GET", address, expect=200).text
+    another_browser.send(
+        "members.accept_invitation", key=session.scalar(select(Invitation.id)), expect=409
+    )
 
 
 def test_needless_invitations_are_explained(browser, make, firm, boss, invited):

@@ -465,7 +465,8 @@ def test_nobody_says_yes_to_a_call_that_was_cancelled(browser, make, reader):
     browser.sign_in(reader)
     assert "You are asked to read" not in browser.get("programmes.reviews").text
     yes = {"capacity": "3", "confidential": "y"}
-    browser.fill("programmes.accept_reviewing", yes, id=invited.id, expect=409)
+    assert "This call is over" in browser.get("programmes.accept_reviewing", id=invited.id).text
+    browser.send("programmes.accept_reviewing", yes, id=invited.id, expect=409)
 
 
 def test_what_a_reviewer_cannot_judge_is_left_out_of_the_score(
