@@ -41,6 +41,7 @@ from portal.models.events.events import (
 from portal.models.events.words import (
     ACTIVE_STATES as ACTIVE_STATES,
     HOLDING_STATES as HOLDING_STATES,
+    PENDING_STATES as PENDING_STATES,
     DelegateOutcome as DelegateOutcome,
     DelegateState as DelegateState,
     EventPhase as EventPhase,

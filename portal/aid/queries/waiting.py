@@ -28,6 +28,7 @@ from portal.aid.queries.accounts import (
 from portal.extensions import db
 from portal.models import (
     PENDING_DECISIONS,
+    PENDING_STATES,
     Actor,
     Agreement,
     AidHistory,
@@ -40,7 +41,6 @@ from portal.models import (
     CatalogueItem,
     ControlLink,
     Delegate,
-    DelegateState,
     Event,
     EventState,
     HelpRequest,
@@ -55,8 +55,6 @@ from portal.platform.exchange_rates import EURO, has_rate
 
 #: Requests for help that may be answered with a yes.
 UNANSWERED_HELP = (HelpState.ASKED, HelpState.QUESTIONED)
-#: Delegates who may yet get a place.
-WITHOUT_PLACE = (DelegateState.REQUESTED, DelegateState.WAITLISTED, DelegateState.OFFERED)
 
 
 def waiting_for_team(
@@ -138,7 +136,7 @@ def tickets_with_aid(*, now: datetime) -> Select[UUID]:
 def waiting_at_events(*, now: datetime) -> Select[UUID | None]:
     """Select the organisations that wait for a place at an event that is aid."""
     return select(Delegate.organisation_id).where(
-        Delegate.ticket_id.in_(tickets_with_aid(now=now)), Delegate.state.in_(WITHOUT_PLACE)
+        Delegate.ticket_id.in_(tickets_with_aid(now=now)), Delegate.state.in_(PENDING_STATES)
     )
 
 

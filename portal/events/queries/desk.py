@@ -9,6 +9,7 @@ from sqlalchemy.orm import contains_eager
 from portal.extensions import db
 from portal.models import (
     ACTIVE_STATES,
+    PENDING_STATES,
     Actor,
     Delegate,
     DelegateState,
@@ -89,11 +90,10 @@ def events_to_decide(*, now: datetime) -> Sequence[ResultRow]:
 def may_need_staff(*, now: datetime) -> ColumnElement[bool]:
     """Return the condition for an event that is near, closes soon, or keeps somebody waiting."""
     coming = select(Event.id).where(Event.state == EventState.PUBLISHED, Event.ends_at > now)
-    unsettled = (DelegateState.REQUESTED, DelegateState.WAITLISTED, DelegateState.OFFERED)
     return or_(
         Event.id.in_(coming.order_by(Event.ends_at, Event.id).limit(NEXT).correlate(None)),
         Event.registration_closes_at.between(now, now + CLOSES_SOON),
-        exists().where(Delegate.event_id == Event.id, Delegate.state.in_(unsettled)),
+        exists().where(Delegate.event_id == Event.id, Delegate.state.in_(PENDING_STATES)),
     )
 
 

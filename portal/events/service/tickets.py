@@ -18,10 +18,10 @@ from portal.events.service.events import require_maximum, require_staff
 from portal.events.service.waiting_list import fill_places, lock_to_offer
 from portal.extensions import db
 from portal.models import (
+    PENDING_STATES,
     Actor,
     Delegate,
     DelegateHistory,
-    DelegateState,
     Event,
     EventState,
     Quota,
@@ -291,10 +291,9 @@ def check_aid(ticket: TicketType, terms: TicketTerms) -> None:
 
 def is_awaited(ticket: TicketType) -> bool:
     """Tell whether a company has asked for a place with a ticket, and may still get it."""
-    undecided = (DelegateState.REQUESTED, DelegateState.WAITLISTED, DelegateState.OFFERED)
     awaited = exists().where(
         Delegate.ticket_id == ticket.id,
-        Delegate.state.in_(undecided),
+        Delegate.state.in_(PENDING_STATES),
         Delegate.organisation_id.is_not(None),
     )
     return bool(db.session.scalar(select(awaited)))

@@ -43,13 +43,10 @@ class DelegateOutcome(Word):
     NO_PLACE = "no_place", N_("Got no place")
 
 
+#: The states in which somebody has no place yet, and may still get one.
+PENDING_STATES = (DelegateState.REQUESTED, DelegateState.WAITLISTED, DelegateState.OFFERED)
 #: The states in which somebody still has something going with an event.
-ACTIVE_STATES = (
-    DelegateState.REQUESTED,
-    DelegateState.WAITLISTED,
-    DelegateState.OFFERED,
-    DelegateState.CONFIRMED,
-)
+ACTIVE_STATES = (*PENDING_STATES, DelegateState.CONFIRMED)
 #: The states that hold a place: an open offer does. A request holds none until it is approved.
 HOLDING_STATES = (DelegateState.OFFERED, DelegateState.CONFIRMED)
 

@@ -144,6 +144,7 @@ def move_end(place: Participation, last: date, *, actor: Actor, now: datetime) -
     is_gone = any(each.fate in times.OVER for each in earlier)
     if not is_gone and last > today(now=now) - times.STILL_ASKED:
         ends = [each.as_of for each in earlier if each.moment is FigureMoment.END]
+        # A day that is put back gets its own request again, however near the one that stood in.
         close_enough = timedelta() if withdrawn_request(place, last) else times.ANSWER_WITHIN
         if ends and ends[-1] < last - close_enough:
             figure_requests.count_as_during(place, actor=actor, now=now)
