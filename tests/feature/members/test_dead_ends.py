@@ -3,7 +3,14 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import Affiliation, Invitation, MembershipEnquiry, MergeRecord, PersonState
+from portal.models import (
+    Affiliation,
+    Invitation,
+    MembershipEnquiry,
+    MergeRecord,
+    PersonState,
+    Succession,
+)
 from tests.factories.base import days
 from tests.feature.members.test_staff import WISH
 
@@ -102,3 +109,15 @@ def test_a_request_for_another_kind_is_not_answered_once_notice_is_given(browser
     assert "With us" in browser.get("members.membership", slug=slug).text
     browser.fill("members.resign", {"why": "We close.", "sure": "y"}, slug=slug)
     assert "It is not answered once" in browser.get("members.membership", slug=slug).text
+
+
+def test_who_names_their_own_successor_and_leaves_lands_on_the_desk(browser, session, make):
+    firm = make.Organisation()
+    leaver, heir = make.colleague(firm), make.colleague(firm, "member")
+    row = Succession(organisation=firm, person=leaver, role="administrator", cause="unreachable")
+    session.add(row)
+    session.flush()
+    browser.sign_in(leaver)
+    answers = {"successor": str(heir.id), "ends": "y"}
+    browser.fill("members.hand_over", answers, slug=firm.slug, id=row.id)
+    assert browser.response.location == browser.address("site.desk")

@@ -26,6 +26,9 @@ def hand_over(row: Succession, form: SuccessorForm) -> ResponseReturnValue:
         page = "members/succession/hand_over.html"
         return form.page(page, row=row, waits=waits, still=still)
     apply_choice(row, form)
+    actor = current_actor()
+    if row.person_id == actor.id and not actor.is_staff_of_any:  # who may have left by this
+        return redirect(url_for("site.desk"))
     return redirect(url_for(".people", slug=row.organisation.slug))
 
 
