@@ -14,7 +14,7 @@ from portal.platform import language
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
 from portal.platform.money import parse_amount
-from portal.platform.organisations import find_organisation
+from portal.platform.organisations import organisations_meant
 from portal.platform.spreadsheets import heading_key, is_total
 
 #: Company, day, sum, currency, who gave it, what for.
@@ -63,6 +63,8 @@ WRONG = {
     "columns": N_("Line %(line)s has to have six cells, and has %(number)s: company, day, sum,"
                   " currency, who gave it, what for."),
     "company": N_("Line %(line)s: we know no organisation “%(typed)s”."),
+    "several": N_("Line %(line)s: “%(typed)s” may be several organisations. Write its number, or"
+                  " the address of its page."),
     "day": N_("Line %(line)s: “%(typed)s” is no day, such as 31.12.2025."),
     "two_days": N_("Line %(line)s: “%(typed)s” may be %(one)s or %(other)s."),
     "to_come": N_("Line %(line)s: “%(typed)s” has not come yet."),
@@ -214,12 +216,12 @@ def read_row(line: int, cells: Sequence[str], order: str) -> PastedGrant:
     amount, currency_code = read_money(line, amount_text, currency)
     if not purpose:
         raise WrongLine(line, "purpose")
-    organisation = find_organisation(company)
-    if organisation is None:
-        raise WrongLine(line, "company", company[:80])
+    meant = organisations_meant(company)  # lists leave out the “AS” that tells two apart
+    if len(meant) != 1:
+        raise WrongLine(line, "several" if meant else "company", company[:80])
     # Cut, not refused: reworded, a line that was entered before would count a second time.
     return PastedGrant(
-        line=line, organisation=organisation, granted_on=granted_on, amount=amount,
+        line=line, organisation=meant[0], granted_on=granted_on, amount=amount,
         currency=currency_code, grantor=grantor[:LONGEST_TEXT], purpose=purpose[:LONGEST_TEXT],
         is_shortened=max(len(grantor), len(purpose)) > LONGEST_TEXT,
     )  # fmt: skip

@@ -281,18 +281,18 @@ def strategy_review(at: AsOf) -> Reading:
 def monitored_targets(at: AsOf) -> Reading:
     """Tell whether the figures of the strategy were read in a year."""
     measured = [(action, last) for action, last in actions(at) if action.target is not None]
-    read = [
-        ListedRow(name=Bilingual.of(action, "title"), on=last.read_on)
-        for action, last in measured
-        if last and last.read_on > at.year_ago
-    ]
-    names = {row.name for row in read}
-    titles = [Bilingual.of(action, "title") for action, _last in measured]
+    read, unread = [], []
+    for action, last in measured:
+        title = Bilingual.of(action, "title")
+        if last and last.read_on > at.year_ago:
+            read.append(ListedRow(name=title, on=last.read_on))
+        else:
+            unread.append(ListedRow(name=title))
     return Reading(
         value=exists(read),
         numbers={"read": len(read), "measured": len(measured)},
         counted=read,
-        missing=[ListedRow(name=title) for title in titles if title not in names],
+        missing=unread,
     )
 
 

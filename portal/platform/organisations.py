@@ -7,7 +7,7 @@ from uuid import UUID
 
 from sqlalchemy import ColumnElement, Row, Select, func, or_, select
 
-from portal.core.alphabet import organisation_key
+from portal.core.alphabet import name_key, organisation_key
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
@@ -25,7 +25,15 @@ LONGEST = 100
 MOST_PEOPLE = 2_000
 #: A Norwegian number as invoices have it: NO 923 609 016 MVA.
 ON_INVOICES = re.compile(r"(?:NO)?([0-9]{9})(?:MVA)?", re.IGNORECASE)
+#: The address of an organisation's page, for staff or in the directory.
+PAGE = re.compile(r"/(?:organisations|members)/([a-z0-9-]+)")
+#: More organisations than have one name.
+NAMESAKES = 20
 
+SEVERAL = N_(
+    "Several organisations are called “%(name)s”. Write the number of the one that you mean, or"
+    " paste the address of its page."
+)
 MERGED = Sentence(N_("This organisation has become a part of another."))
 
 
@@ -36,17 +44,35 @@ def require_unmerged(organisation_id: UUID) -> None:
         raise Refused(MERGED)
 
 
-def find_organisation(text: str) -> Organisation | None:
-    """Find an organisation by its number, or else by its exact name, if that is one's alone."""
-    typed = "".join(text.split())
+def organisations_meant(text: str) -> Sequence[Organisation]:
+    """Return the organisations that a number, a name or the address of a page can mean.
+
+    Legal forms tell no names apart. A legal name counts where nobody is listed so.
+    """
+    typed, key = "".join(text.split()), organisation_key(text)
     norwegian = ON_INVOICES.fullmatch(typed.replace(".", ""))
-    by_number = Organisation.number == (norwegian[1] if norwegian else typed)
-    by_name = Organisation.name_key == organisation_key(text)
-    matching = select(Organisation).where(
-        or_(by_number, by_name), Organisation.merged_into_id.is_(None)
+    numbers = [norwegian[1] if norwegian else typed, " ".join(text.upper().split())]
+    listed = [Organisation.number.in_(numbers), Organisation.name_key == key]
+    if page := PAGE.search(typed):
+        listed = [Organisation.slug == page[1]]
+    unmerged = select(Organisation).where(Organisation.merged_into_id.is_(None)).limit(NAMESAKES)
+    return (
+        db.session.scalars(unmerged.where(or_(*listed))).all()
+        or db.session.scalars(unmerged.where(Organisation.legal_key == key)).all()
     )
-    organisations = db.session.scalars(matching.limit(2)).all()
-    return organisations[0] if len(organisations) == 1 else None
+
+
+def find_organisation(text: str) -> Organisation | None:
+    """Find the one organisation that is meant; of several, the one that is listed just so."""
+    meant = organisations_meant(text)
+    if len(meant) > 1:
+        meant = [each for each in meant if name_key(each.display_name) == name_key(text)]
+    return meant[0] if len(meant) == 1 else None
+
+
+def why_ambiguous(text: str) -> Sentence | None:
+    """Say how to choose, if a name is that of several organisations."""
+    return Sentence(SEVERAL, {"name": text}) if len(organisations_meant(text)) > 1 else None
 
 
 def similar_names(text: str) -> Sequence[str]:
@@ -86,6 +112,13 @@ def is_affiliated(person_id: UUID, organisation_id: UUID, *, now: datetime) -> b
     """Tell whether somebody belongs to an organisation now."""
     people = select_affiliated(organisation_id, now=now).where(Person.id == person_id)
     return db.session.scalar(people.with_only_columns(Person.id).limit(1)) is not None
+
+
+def has_left(person_id: UUID, organisation_id: UUID, *, now: datetime) -> bool:
+    """Tell whether somebody belonged to an organisation and does so no more."""
+    earlier = select(Affiliation.id).filter_by(person_id=person_id, organisation_id=organisation_id)
+    ended = db.session.scalar(earlier.where(Affiliation.ends_at <= now).limit(1))
+    return ended is not None and not is_affiliated(person_id, organisation_id, now=now)
 
 
 def ended_in_merge(person_id: UUID, organisation_id: UUID) -> bool:

@@ -40,7 +40,7 @@ from portal.platform.auth.roles import in_force
 from portal.platform.cluster import today
 from portal.platform.files import Upload
 from portal.platform.locks import lock
-from portal.platform.organisations import find_organisation
+from portal.platform.organisations import find_organisation, why_ambiguous
 from portal.platform.versions import bump_version, require_version
 
 ROLE_CHANGED = Sentence(
@@ -195,6 +195,8 @@ def add_partner(
     One that stood there by its name alone, and is one of ours by now, becomes that.
     """
     ours = find_organisation(name)
+    if ours is None and (several := why_ambiguous(name)):
+        raise Mistake("name", several)
     if ours is None and NUMBER.fullmatch(name.strip()):
         raise Mistake("name", UNKNOWN_NUMBER)
     lock(initiative)

@@ -125,6 +125,7 @@ def find_organisations(names: list[str]) -> list[Organisation]:
     by_id: dict[UUID, Organisation] = {}
     for name in names:
         fit = [row for row in rows if row.name_key == organisation_key(name) or row.slug == name]
+        fit = [row for row in fit if name in {row.slug, row.display_name}] or fit
         if not fit:
             raise StopValidation(gettext("There is no organisation called “%(name)s”.", name=name))
         if len(fit) > 1:

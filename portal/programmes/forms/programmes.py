@@ -100,7 +100,9 @@ class CohortForm(Form):
     """When a cohort runs, with how many places, and under whom."""
 
     name_en = Trimmed(
-        _("Name in English"), description=_("For example: Spring 2027."), validators=[NAME, LINE]
+        _("Name in English"),
+        description=_("It stands alone in letters and notices of aid: “Accelerator, spring 2027”."),
+        validators=[NAME, LINE],
     )
     name_nb = Trimmed(_("Name in Norwegian"), validators=[LINE])
     starts_on = DayField(_("First day"), validators=[InputRequired(_("Choose the first day."))])

@@ -47,7 +47,9 @@ class AskReviewersForm(Form):
         form = cls()
         form.former_reviewers = queries.earlier_reviewers(stage)
         form.earlier.choices = [
-            SelectChoice(row.id, f"{row.name} ({cluster.today(now=row.asked_at).year})")
+            SelectChoice(
+                row.id, f"{row.name}, {row.email} ({cluster.today(now=row.asked_at).year})"
+            )
             for row in form.former_reviewers
             if not row.asked
         ]

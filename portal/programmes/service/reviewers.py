@@ -28,7 +28,7 @@ from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.locks import lock
 from portal.platform.newcomers import InvitedPerson, find_or_make
-from portal.platform.organisations import find_organisation
+from portal.platform.organisations import organisations_meant
 from portal.platform.reminders import was_reminded
 from portal.programmes import policy
 from portal.programmes.audit_actions import ReviewAction
@@ -145,8 +145,8 @@ def name_ties(names: Sequence[str], *, actor: Actor) -> set[UUID]:
         db.session.delete(tie)
     named = set()
     for name in names:
-        organisation = find_organisation(name)
-        id = organisation.id if organisation else None
+        meant = organisations_meant(name)
+        id = meant[0].id if len(meant) == 1 else None  # of several, staff judge each that applies
         db.session.add(ReviewerTie(person_id=actor.id, name=name, organisation_id=id))
         if id:
             named.add(id)

@@ -5,7 +5,8 @@ from flask_babel import lazy_gettext as _
 from wtforms.validators import InputRequired, Optional, ValidationError
 
 from portal.models import Organisation
-from portal.platform.organisations import find_organisation, similar_names
+from portal.platform.language import translate_sentence
+from portal.platform.organisations import find_organisation, similar_names, why_ambiguous
 from portal.web.forms.fields import Label, Trimmed
 from portal.web.forms.form import Form
 
@@ -31,6 +32,8 @@ class OrganisationField(Trimmed):
             return
         self.found = find_organisation(self.data)
         if self.found is None:
+            if several := why_ambiguous(self.data):
+                raise ValidationError(translate_sentence(several))
             message = gettext("We know no organisation “%(typed)s”. Check the number or the name.",
                      typed=self.data[:SHOWN])  # fmt: skip
             if names := similar_names(self.data):

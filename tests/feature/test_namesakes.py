@@ -1,0 +1,70 @@
+"""What is typed for an organisation finds the one that is meant, or says how to choose."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import AidEntry, InitiativePartner, Participation, ReviewerTie
+from portal.news.forms.publication import find_organisations
+
+
+@pytest.fixture(autouse=True)
+def organisations(browser, make):
+    make.Organisation(display_name="Nordlys", slug="nordlys")
+    make.Organisation(display_name="Nordlys AS", slug="nordlys-as")
+    make.Organisation(display_name="Tind", slug="tind")
+    make.Organisation(display_name="Tind", slug="tind-2")
+    make.Organisation(display_name="HiF", legal_name="Høgskolen i Fjordby", slug="hif")
+    foreign = {"number_kind": "foreign", "number": "HRB 12345", "country": "DE"}
+    make.Organisation(display_name="Tonwerk", slug="tonwerk", **foreign)
+    browser.sign_in(make.staff("programmes"))
+
+
+@pytest.mark.parametrize(
+    ("typed", "slug"),
+    [
+        ("Nordlys", "nordlys"),
+        ("nordlys as", "nordlys-as"),
+        ("https://portal.example/organisations/tind/people", "tind"),
+        ("portal.example/members/tind-2", "tind-2"),
+        ("Høgskolen i Fjordby", "hif"),
+        ("hrb 12345", "tonwerk"),
+    ],
+)
+def test_the_company_that_is_meant_is_taken_in(browser, session, make, typed, slug):
+    browser.fill("programmes.admit", {"organisation": typed, "reason": "So."}, id=make.Cohort().id)
+    assert session.scalars(select(Participation)).one().organisation.slug == slug
+
+
+def test_a_name_that_several_have_is_not_called_unknown(browser, session, make):
+    answers = {"organisation": "Tind", "reason": "So."}
+    page = browser.fill("programmes.admit", answers, id=make.Cohort().id, expect=422)
+    assert "Several organisations are called “Tind”." in page.text
+    answers, slug = {"name": "Tind", "role": "consortium"}, make.Initiative().slug
+    page = browser.fill("initiatives.add_partner", answers, slug=slug, expect=422)
+    assert "Several organisations are called “Tind”." in page.text
+    assert not session.scalars(select(InitiativePartner)).all()
+
+
+def test_a_list_of_aid_does_not_guess_between_two_legal_forms(browser, session, make):
+    make.AidScheme(key="small")
+    line = "\t31.12.2025\t1000\tEUR\t\tAdvice"
+    page = browser.fill(
+        "aid.enter_list", {"scheme": "small", "lines": f"Nordlys{line}"}, expect=422
+    )
+    assert "“Nordlys” may be several organisations." in page.text
+    browser.fill("aid.enter_list", {"scheme": "small", "lines": f"/organisations/nordlys{line}"})
+    assert session.scalars(select(AidEntry)).one().organisation.slug == "nordlys"
+
+
+def test_a_tie_that_may_mean_two_companies_is_bound_to_neither(browser, session, make):
+    reviewer = make.Reviewer()
+    browser.sign_in(reviewer.person)
+    said = {"capacity": "3", "ties": "Nordlys", "confidential": "y"}
+    browser.fill("programmes.accept_reviewing", said, id=reviewer.id)
+    assert session.scalars(select(ReviewerTie)).one().organisation_id is None
+
+
+def test_an_article_can_be_about_the_first_of_two_namesakes(app):
+    with app.test_request_context():
+        found = find_organisations(["tind", "Nordlys AS"])
+        assert [each.slug for each in found] == ["tind", "nordlys-as"]
