@@ -56,6 +56,7 @@ from portal.platform import audit, cluster, jobs, language
 from portal.platform.approvals import still_counts
 from portal.platform.audit import About
 from portal.platform.language import localized_text
+from portal.platform.organisations import has_left
 
 NOT_SECRET = Sentence(N_("The portal counts this vote itself."))
 NOT_CLOSED = Sentence(N_("This can be done when the vote is closed, until it is certified."))
@@ -322,6 +323,7 @@ def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datet
     """Put somebody who was elected in a seat.
 
     Whoever has one already keeps its deputies and, unless another has taken it over, its role.
+    It is for whom they stood for; if they have left those, for whom they sit now.
     """
     first, role = language.day_of(now, language.zone()), SeatRole.MEMBER
     stood_for, person = option.organisation, present(option.person)
@@ -331,7 +333,8 @@ def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datet
     for earlier in current_seats:
         if takes_room(earlier):
             role = earlier.role
-            organisation_id = organisation_id or earlier.organisation_id
+            if organisation_id is None or has_left(person.id, organisation_id, now=now):
+                organisation_id = earlier.organisation_id
             follows_at = earlier.ends_at or max(earlier.starts_at, now)
             first = language.day_of(follows_at, language.zone())
         seats.vacate(earlier, SeatPeriod(first=first), actor=actor, now=now)

@@ -11,12 +11,13 @@ from tests.feature.governance.votes.test_counting import certify
 
 @pytest.fixture
 def elect(browser, make):
-    def hold(body, *people):
+    def hold(body, *people, organisation=None):
         member = make.voting_member(votes=1)
         ballot = make.Ballot(
             kind="election", seats=len(people), seats_body=body, state=BallotState.SCHEDULED
         )
-        options = [make.BallotOption(ballot=ballot, answer="candidate", person=p) for p in people]
+        terms = {"ballot": ballot, "answer": "candidate", "organisation": organisation}
+        options = [make.BallotOption(person=each, **terms) for each in people]
         browser.sign_in(make.colleague(member))
         chosen = {"chosen": [str(option.id) for option in options]}
         browser.fill("governance.cast_vote", chosen, id=ballot.id, slug=member.slug)
@@ -108,3 +109,16 @@ def test_an_incoming_chair_without_a_last_day_stays_so(browser, session, make, a
     session.expire_all()
     [his] = [seat for seat in seats(session) if seat.ends_at is None]
     assert (his.person, his.role, his.starts_at) == (bo, SeatRole.CHAIR, ada.ends_at)
+
+
+@pytest.mark.parametrize("has_left", [True, False])
+def test_a_winner_who_left_whom_they_stood_for_goes_on_for_whom_they_sit(
+    session, make, board, elect, has_left
+):
+    stood_for, sits_for = make.voting_member(), make.voting_member()
+    per = make.colleague(sits_for)
+    if has_left:
+        make.Affiliation(person=per, organisation=stood_for, starts_at=days(-9), ends_at=days(-2))
+    make.BodySeat(body=board, person=per, organisation=sits_for, ends_at=days(20))
+    elect(board, per, organisation=stood_for)
+    assert seats(session)[-1].organisation == (sits_for if has_left else stood_for)
