@@ -118,7 +118,7 @@ def register_rows(grants: Iterable[ResultRow]) -> Sequence[Sequence[object]]:
     grant, profile = translate(N_("Direct grant")), cluster.profile()
     giver = profile.name if profile else ""
     rows = [
-        (row.number or "", row.display_name, giver, row.granted_on, row.cents / 100,
+        (row.number or "", row.legal_name, giver, row.granted_on, row.cents / 100,
          row.amount / 100 if row.currency == KRONER else None,
          grant, localized_text(row, "basis"), translated_text(row, "purpose"),
          row.register_due_on, row.industry_code,

@@ -297,11 +297,13 @@ def rows_that_stay(survivor: Organisation) -> dict[str, ColumnElement[bool]]:
 
 
 def move_number(survivor: Organisation, duplicate: Organisation) -> None:
-    """Move the duplicate's organisation number to the survivor."""
+    """Move the duplicate's organisation number to the survivor, with what is registered on it."""
     kind, number, country = duplicate.number_kind, duplicate.number, duplicate.country
     duplicate.number_kind, duplicate.number = NumberKind.NONE, None
     db.session.flush()  # a number is one organisation's at a time
     survivor.number_kind, survivor.number, survivor.country = kind, number, country
+    survivor.legal_form = duplicate.legal_form or survivor.legal_form
+    survivor.industry_code = survivor.industry_code or duplicate.industry_code
 
 
 def lock_events(duplicate: Organisation) -> None:

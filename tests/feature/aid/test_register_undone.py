@@ -70,3 +70,13 @@ def test_aid_from_others_is_not_ours_to_register(browser, make):
         "List for the register" not in browser.get("aid.account", slug=entry.organisation.slug).text
     )
     browser.send("aid.list_for_register", id=entry.id, expect=404)
+
+
+def test_the_line_for_the_register_has_the_legal_name(browser, session, make):
+    team = make.Organisation(display_name="Lydboksen", legal_name="Kari Lie Lyd")
+    entry = make.AidEntry(organisation=team, kind=AidKind.GRANTED)
+    session.add(AidNotice(entry=entry, register_due_on=days(5).date()))
+    browser.sign_in(make.staff("programmes"))
+    assert "No organisation number is known." in browser.get("aid.index").text
+    browser.get("aid.register_lines")
+    assert browser.response.text.splitlines()[1].startswith(";Kari Lie Lyd;")

@@ -148,10 +148,11 @@ def test_its_addresses_lead_to_the_other(browser, make, merged, make_listed):
 
 def test_a_number_goes_along_where_the_other_has_none(session, make, merged):
     kept = make.Organisation()
-    lost = make.Organisation(number_kind=NumberKind.NORWEGIAN, number=NUMBER)
+    registered = {"number": NUMBER, "legal_form": "ENK", "industry_code": "62.010"}
+    lost = make.Organisation(number_kind=NumberKind.NORWEGIAN, **registered)
     merged(lost, kept)
     session.expire_all()
-    assert session.get(Organisation, kept.id).number == NUMBER
+    assert {name: getattr(kept, name) for name in registered} == registered
     assert session.get(Organisation, lost.id).number is None
 
 
