@@ -16,8 +16,8 @@ def flash_written_to(organisation_id: UUID, text: str) -> None:
     flash_read_by(people_who_bind(organisation_id, now=request_time()), text)
 
 
-def flash_read_by(readers: Sequence[Person], text: str) -> None:
-    """Say that a company is told, if its letter has any readers."""
+def flash_read_by(readers: Sequence[Person | str], text: str) -> None:
+    """Say that a company is told, if its letter has any readers: people, or addresses."""
     if readers:
         flash(text, "good")
     else:

@@ -50,6 +50,7 @@ from portal.programmes.views.blueprint import bp
 from portal.programmes.views.flashes import flash_applicant_told
 from portal.programmes.workflow import PARTICIPATION
 from portal.web.access import allows, current_actor, request_time, sees
+from portal.web.flashes import flash_read_by
 from portal.web.forms.form import Form
 
 #: How a company stands that owes what there is to do at the start.
@@ -131,7 +132,10 @@ def warn_of_unconfirmed(company: Organisation, participation: Participation) -> 
 
 def flash_told(participation: Participation, text: str) -> None:
     """Say what happened and that the company is told, unless it got no letter."""
-    flash(text if is_told(participation) else _("Saved."))
+    if is_told(participation):
+        flash_read_by(queries.company_to_notify(participation, now=request_time()), text)
+    else:
+        flash(_("Saved."))
 
 
 def redirect_to_cohort(id: UUID) -> ResponseReturnValue:

@@ -31,6 +31,7 @@ from portal.programmes.views.blueprint import bp, figures_bp
 from portal.programmes.workflow import FIGURES
 from portal.web.access import allows, current_actor, find_actor_if_known, request_time, sees
 from portal.web.error_pages import explain
+from portal.web.flashes import flash_read_by
 from portal.web.forms.form import KeyedButton
 from portal.web.headers import for_one_reader
 
@@ -163,7 +164,9 @@ def ask_back(figure_request: FigureRequest, form: QuestionForm) -> ResponseRetur
         return form.page(page, figure_request=figure_request, closed=closed)
     question = form.question.data or ""
     service.ask_back(figure_request, question, actor=current_actor(), now=request_time())
-    flash(_("The company has got your question."))
+    contact = figure_request.contact
+    readers = [contact] if contact else figure_request.contact_email.split()
+    flash_read_by(readers, _("The company has got your question."))
     return redirect(url_for(".figure_request", id=figure_request.id))
 
 

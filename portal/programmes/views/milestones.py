@@ -22,6 +22,7 @@ from portal.programmes.service import milestones as service
 from portal.programmes.views.blueprint import bp
 from portal.programmes.workflow import MILESTONE
 from portal.web.access import allows, current_actor, request_time, sees
+from portal.web.flashes import flash_read_by
 
 
 @bp.route("/participations/<uuid:id>/milestones/new", methods=["GET", "POST"])
@@ -130,7 +131,8 @@ def judge_milestone(milestone: Milestone, form: JudgeForm) -> ResponseReturnValu
             actor=current_actor(),
             now=request_time(),
         )
-        flash(_("Saved, and the company is told."))
+        readers = service.people_to_notify(milestone, now=request_time())
+        flash_read_by(readers, _("Saved, and the company is told."))
         return redirect_to_milestone(milestone)
     may = MILESTONE.offers("achieve", milestone, actor=current_actor())
     return form.page("programmes/cohorts/judge.html", milestone=milestone, may=may)

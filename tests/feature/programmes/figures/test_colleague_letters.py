@@ -3,6 +3,7 @@
 from sqlalchemy import select
 
 from portal.models import OutgoingMail
+from tests.factories.base import days
 
 
 def test_later_letters_are_in_the_language_of_the_companys_contact(
@@ -17,3 +18,14 @@ def test_later_letters_are_in_the_language_of_the_companys_contact(
     run_jobs()
     theirs = select(OutgoingMail.language).filter_by(recipient="regnskap@nordlys.example")
     assert session.scalars(theirs).all() == ["nb", "nb", "nb"]
+
+
+def test_staff_read_that_a_company_without_people_got_no_letter(browser, make, team, cohort):
+    agreement = make.Agreement(cohort_id=cohort.id)
+    place = make.Participation(cohort=cohort, state="active", agreement=agreement)
+    answered = make.FigureRequest(participation=place, state="answered", answered_at=days(0))
+    browser.sign_in(team)
+    browser.fill("programmes.ask_back", {"question": "Why?"}, id=answered.id)
+    assert "tell it yourself" in browser.get("site.desk").text
+    browser.fill("programmes.finish_participation", {"reason": "Gone."}, id=place.id)
+    assert "tell it yourself" in browser.get("site.desk").text
