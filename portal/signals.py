@@ -32,6 +32,7 @@ def init_app() -> None:
         place_owners.end_with_account,
     )
     hook_into(signals.ADDRESS_PROVEN, place_owners.claim_places)
+    hook_into(signals.ADDRESS_REMOVED, figure_requests.release_address)
     hook_into(signals.ADDRESS_UNREACHABLE, successions.on_unreachable)
     hook_into(
         signals.AFFILIATION_ENDED,

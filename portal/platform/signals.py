@@ -42,6 +42,13 @@ class AddressReceiver(Protocol):
         """Do it, in the transaction of the sender."""
 
 
+class RemovalReceiver(Protocol):
+    """What a room does when somebody has an address no longer."""
+
+    def __call__(self, address: str) -> None:
+        """Do it, in the transaction of the sender."""
+
+
 class FoundationReceiver(Protocol):
     """What a room does when a portal gets its cluster."""
 
@@ -89,6 +96,8 @@ class SeatReceiver(Protocol):
 CLUSTER_FOUNDED: list[FoundationReceiver] = []
 #: Somebody has shown that the address of their account is theirs.
 ADDRESS_PROVEN: list[PersonReceiver] = []
+#: Somebody took an address from their account; links that were sent there end.
+ADDRESS_REMOVED: list[RemovalReceiver] = []
 #: Mail to somebody comes back for good.
 ADDRESS_UNREACHABLE: list[PersonReceiver] = []
 #: A mail server turned an address down for good.

@@ -316,6 +316,14 @@ def nothing_to_sign(cohort: Cohort) -> Sequence[Participation]:
     return db.session.scalars(statement).all()
 
 
+def cohorts_attended(organisation_id: UUID) -> Sequence[Cohort]:
+    """Return the cohorts that a company is in now."""
+    places = select(Participation.cohort_id).where(
+        Participation.organisation_id == organisation_id, Participation.state.in_(PRESENT)
+    )
+    return db.session.scalars(select(Cohort).where(Cohort.id.in_(places)).order_by(Cohort.id)).all()
+
+
 def present_companies(cohort: Cohort) -> Sequence[Participation]:
     """Return the companies that are in a cohort now."""
     statement = select(Participation).where(

@@ -186,13 +186,16 @@ def notify(session: CohortSession, words: Words, *, now: datetime) -> None:
 
 
 @contextmanager
-def calendars_follow(cohort: Cohort, *, now: datetime) -> Iterator[None]:
+def calendars_follow(
+    cohort: Cohort, *, since: datetime | None = None, now: datetime
+) -> Iterator[None]:
     """Send the sessions to come to whom the block brings in, and take them from whom it lets go.
 
     They are locked after the block, so a cohort's places are taken or given back within or before.
+    With `since`, roles in companies that began or ended after then count as part of the block.
     """
     sessions = [s for s in queries.coming_sessions(cohort, now=now, most=ALL) if s.starts_at > now]
-    before = queries.readers(cohort, now=now) if sessions else ()
+    before = queries.readers(cohort, now=since or now) if sessions else ()
     yield
     after = queries.readers(cohort, now=now) if sessions else ()
     if {*before} == {*after}:

@@ -309,6 +309,16 @@ def release_contact(person_id: UUID, organisation_id: UUID, *, now: datetime) ->
         request.contact_email = " ".join(colleagues)
 
 
+def release_address(address: str) -> None:
+    """Invalidate the links that were passed on to an address which its owner has given up."""
+    holds_it = FigureRequest.contact_email.contains(address, autoescape=True)
+    linked = select(FigureRequest).where(holds_it).order_by(FigureRequest.id)
+    for request in db.session.scalars(linked.with_for_update()):
+        request.contact_email = " ".join(
+            at for at in request.contact_email.split() if at != address
+        )
+
+
 def stop_asking(application: Application, *, actor: Actor, now: datetime) -> None:
     """Take back the open requests of an applicant who withdrew consent."""
     open_ones = select(FigureRequest).where(

@@ -7,6 +7,7 @@ from icalendar import Calendar
 from sqlalchemy import select, update
 
 from portal.models import (
+    Affiliation,
     Attendance,
     CohortSession,
     CohortState,
@@ -261,3 +262,21 @@ def test_a_cancelled_session_says_so_in_the_calendar_that_is_followed(browser, m
     assert (event["SUMMARY"], event["STATUS"]) == ("Cancelled: Selling abroad", "CANCELLED")
     browser.get("programmes.cohort_session_calendar", id=meeting.id)
     assert "SUMMARY:Cancelled: Selling abroad" in browser.response.text
+
+
+@pytest.mark.both_databases
+def test_sessions_pass_from_who_leaves_the_company_to_who_hears_now(
+    browser, session, make, team, cohort, place, company, founder
+):
+    place.responsible = per = make.colleague(company, "member")
+    browser.sign_in(team)
+    browser.fill("programmes.plan_cohort_session", ANSWERS, id=cohort.id)
+    role = session.scalars(select(Affiliation).filter_by(person_id=per.id)).one()
+    browser.sign_in(founder)
+    browser.fill("members.end_affiliation", slug=company.slug, id=role.id)
+    entries = select(OutgoingMail).where(OutgoingMail.calendar.contains("VEVENT"))
+    sent = [
+        (at.recipient, Calendar.from_ical(at.calendar)["METHOD"]) for at in session.scalars(entries)
+    ]
+    expected = [(per.email, "REQUEST"), (per.email, "CANCEL"), (founder.email, "REQUEST")]
+    assert sorted(sent) == sorted(expected)

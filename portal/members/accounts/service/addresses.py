@@ -169,6 +169,7 @@ def remove_address(row: EmailAddress, *, actor: Actor, now: datetime) -> None:
     person, old = row.person, row.address
     db.session.delete(row)
     revoke_mailed_links(person.id, now=now)
+    signals.send(signals.ADDRESS_REMOVED, old)
     mail.queue(*addresses_mails.address_removed(person, (person.email, old), old))
     audit.record(AddressAction.REMOVED, person, actor=actor, now=now)
 

@@ -3,7 +3,9 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import Affiliation
+from portal.models import Affiliation, EmailAddress
+from tests.factories.base import days
+from tests.feature.programmes.figures.request_steps import newest_link
 
 
 @pytest.fixture
@@ -45,3 +47,22 @@ def test_accepted_figures_are_closed_to_who_told_them_and_left(
     assert (
         founder.name in another_browser.get("programmes.figure_request", id=figure_request.id).text
     )
+
+
+def test_a_link_ends_with_the_address_that_it_was_passed_on_to(
+    browser, session, make, company, link
+):
+    per = make.colleague(company, "member")
+    at_work = EmailAddress(
+        person_id=per.id, address="per@work.example", domain="work.example", is_primary=False,
+        verified_at=days(-9),
+    )  # fmt: skip
+    session.add(at_work)
+    browser.fill("figures.hand_over", {"email": at_work.address}, token=link)
+    theirs = newest_link(session)
+    browser.get("figures.answer", token=theirs)
+    browser.sign_in(per)
+    browser.send("members.remove_address", id=at_work.id)
+    browser.sign_out()
+    browser.get("figures.answer", token=theirs, expect=404)
+    browser.get("figures.answer", token=link)
