@@ -195,6 +195,15 @@ def test_a_reset_does_not_outlive_the_password_it_was_asked_for(
     browser.open("GET", address, expect=409)
 
 
+def test_who_is_blocked_chooses_no_new_password(browser, holder, reset_address, letters):
+    person = holder()
+    address = reset_address(person.email)
+    person.state = "blocked"
+    reset_address(person.email)
+    assert len(letters(person.email)) == 1
+    browser.open("GET", address, expect=409)
+
+
 def test_a_reset_is_good_for_an_hour(browser, holder, reset_address, at):
     holder(email="known@example.org")
     now = datetime(2026, 12, 1, 12, tzinfo=UTC)
@@ -241,10 +250,12 @@ def test_a_made_up_link_is_explained(browser, subtests):
             browser.open("GET", f"/reset/{token or '-'}", expect=409)
 
 
-def test_a_link_to_prove_an_address_resets_no_password(browser, letters):
+def test_a_link_to_prove_an_address_resets_no_password(browser, letters, reset_address):
     browser.fill("members.sign_up", NEW)
     address = path_in(letters("ingrid@example.org")[0], "/verify/")
     browser.open("GET", address.replace("/verify/", "/reset/"), expect=409)
+    reset_address("ingrid@example.org")
+    browser.open("GET", address, expect=200)
 
 
 def test_changing_the_password_needs_the_present_one_and_ends_other_sessions(
@@ -305,6 +316,7 @@ def test_only_browsers_that_were_signed_in_are_counted_as_signed_out(
 ):
     person = make.Person()
     make.LoginSession(person=person, expires_at=clock.now() - timedelta(days=1))
+    make.LoginSession(person=person, seen_at=clock.now() - timedelta(hours=13))
     browser.sign_in(person)
     another_browser.sign_in(person)
     browser.send("members.end_other_sessions")

@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import func, select
 
 from portal.core import clock
-from portal.models import AddressClaim, AuditEvent, EmailAddress, LoginSession, Person
+from portal.models import AddressClaim, AuditEvent, Delivery, EmailAddress, LoginSession, Person
 from portal.platform import jobs
 from tests.feature.governance.merges import merge_people
 from tests.feature.members.conftest import PASSWORD, path_in
@@ -99,6 +99,18 @@ def test_a_letter_is_good_for_three_days_and_only_the_newest_works(
     page = browser.open("GET", new)
     data = {"csrf_token": page.select_one("main [name=csrf_token]")["value"]}
     browser.open("POST", new, data=data, expect=409)
+    assert set(addresses_of(session, kari)) == {FIRST}
+
+
+def test_an_address_that_became_somebody_elses_meanwhile_is_not_added(
+    browser, session, make, kari, letters
+):
+    browser.sign_in(kari)
+    browser.fill("members.add_address", {"email": SECOND})
+    token = path_in(letters(SECOND)[0], "/account/addresses/confirm/").rpartition("/")[2]
+    make.Person(email=SECOND)
+    page = browser.fill("members.confirm_claim", token=token, expect=409)
+    assert "Open your addresses and have the e-mail sent again" in page.text
     assert set(addresses_of(session, kari)) == {FIRST}
 
 
@@ -266,6 +278,16 @@ def test_who_is_back_after_a_year_names_no_address_that_is_not_theirs(
     for address in ("new@example.org", make.Person().email):
         browser.send("members.confirm_address", {"address": address}, expect=409)
         assert letters(address) == []
+
+
+def test_who_is_back_after_a_year_is_offered_no_address_that_refuses_letters(
+    browser, second, back_after_a_year
+):
+    second.delivery, second.unreachable_since = Delivery.UNREACHABLE, clock.now()
+    assert not any(
+        SECOND in b.text for b in browser.get("members.confirm_address").select("button")
+    )
+    browser.send("members.confirm_address", {"address": SECOND}, expect=409)
 
 
 def test_addresses_stay_when_the_accounts_of_somebody_else_are_merged(

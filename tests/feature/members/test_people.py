@@ -170,6 +170,7 @@ def test_a_withdrawn_invitation_is_over(browser, another_browser, session, make,
     another_browser.sign_in(make.Person(email="new@example.org"))
     another_browser.send("members.accept_invitation", key=address.rpartition("/")[2], expect=409)
     assert session.scalar(select(Invitation.state)) is InvitationState.REVOKED
+    assert invited() != address, "the address can be invited anew"
 
 
 def test_an_invitation_is_used_once(another_browser, session, make, firm, invited):
@@ -215,6 +216,15 @@ def test_needless_invitations_are_explained(browser, make, firm, boss, invited):
     mine = {"email": boss.email, "role": "member"}
     page = browser.fill("members.invite", mine, expect=422, slug=firm.slug)
     assert "belongs to the organisation already" in page.select_one("#email-error").text
+
+
+def test_what_is_over_or_elsewhere_stands_in_the_way_of_no_invitation(make, firm, invited):
+    person = make.Person(email="new@example.org")
+    make.Affiliation(person=person, organisation=firm, starts_at=BEFORE, ends_at=BEFORE)
+    make.colleague(make.Organisation(), email="other@example.org")
+    make.Invitation(email="other@example.org")
+    invited("other@example.org")
+    invited(person.email)
 
 
 def test_a_role_is_ended_and_replaced(browser, session, make, firm, boss, letters):

@@ -8,7 +8,7 @@ from sqlalchemy import func, select
 from portal.core import clock
 from portal.models import EmailAddress, LoginSession, SignInLink
 from portal.platform import jobs
-from tests.feature.members.conftest import path_in
+from tests.feature.members.conftest import PASSWORD, path_in
 
 EMAIL = "kari@example.org"
 
@@ -79,6 +79,17 @@ def test_a_link_still_works_when_somebody_else_has_used_theirs(
     ask(browser, work)
     ask(another_browser, work, other.email)
     press(another_browser, path_in(letters(other.email)[0], "/sign-in/link/"))
+    press(browser, path_in(letters(EMAIL)[0], "/sign-in/link/"))
+    assert browser.response.location == "/desk"
+
+
+def test_a_link_still_works_when_somebody_else_has_changed_their_password(
+    browser, another_browser, kari, holder, letters, work
+):
+    ask(browser, work)
+    another_browser.sign_in(holder())
+    answers = {"current": PASSWORD, "password": "granite harbour paper lantern"}
+    another_browser.fill("members.change_password", answers)
     press(browser, path_in(letters(EMAIL)[0], "/sign-in/link/"))
     assert browser.response.location == "/desk"
 

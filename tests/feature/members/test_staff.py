@@ -49,6 +49,20 @@ def test_an_administrator_gives_and_ends_a_staff_role(browser, session, make, ad
     browser.send("members.end_grant", id=row.id, expect=409)
     assert live_roles(session, person) == []
     assert (row.granted_by_id, row.ended_by_id) == (admin.id, admin.id)
+    browser.fill("members.give_grant", {"role": "editor"}, id=person.id)
+    assert live_roles(session, person) == ["editor"], "a role that ended can be given again"
+
+
+def test_who_gets_a_role_stays_signed_in_no_longer_than_staff(browser, session, make, admin, at):
+    now = clock.now()
+    at(now)
+    person = make.Person()
+    rows = [
+        make.LoginSession(person=whose, expires_at=now + timedelta(hours=hours))
+        for whose, hours in ((person, 24), (person, -1), (make.Person(), 24))
+    ]
+    browser.fill("members.give_grant", {"role": "editor"}, id=person.id)
+    assert [row.expires_at - now for row in rows] == [timedelta(hours=n) for n in (10, -1, 24)]
 
 
 def test_a_new_colleague_is_invited_with_a_role(browser, session, admin, letters):
@@ -151,6 +165,7 @@ def test_blocking_ends_every_session_at_once(browser, another_browser, make, adm
     another_browser.get("members.account", expect=401)
     browser.send("members.run_account", id=person.id, move="unblock")
     assert person.state is PersonState.ACTIVE
+    another_browser.get("members.account", expect=401)
 
 
 def test_nobody_blocks_themselves(browser, make, admin):

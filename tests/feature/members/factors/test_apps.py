@@ -217,8 +217,9 @@ def test_another_app_takes_the_place_of_the_first_only_when_it_showed_a_code(bro
 def test_without_its_app_an_account_has_no_second_factor(browser, with_app, letters, audit_actions):
     one = with_app()
     browser.sign_in(one.person, now=NOON)
+    browser.send("members.begin_app")
     browser.press("members.security", "Remove the app")
-    assert one.person.factor_since is None
+    assert one.person.factor_since is None, "an app that showed no code yet is none"
     assert letters(one.person.email)[-1].subject.startswith("The authenticator app was removed")
     assert audit_actions(one.person)[-1] == "authenticator_app.removed"
 

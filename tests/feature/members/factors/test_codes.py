@@ -5,7 +5,7 @@ import re
 import pytest
 from sqlalchemy import select
 
-from portal.models import EmailAddress, RecoveryCode
+from portal.models import EmailAddress, FactorRemoval, RecoveryCode
 from tests.feature.members.factors.conftest import NOON, enter
 
 
@@ -97,6 +97,23 @@ def test_new_codes_take_the_place_of_the_old_once_one_was_tried(browser, sheet):
     enter(browser, person)
     browser.fill("members.second_step", {"code": old[2]}, expect=422)
     browser.fill("members.second_step", {"code": new[1]})
+
+
+def test_new_codes_wait_to_be_tried_while_somebody_else_takes_theirs(browser, with_app, sheet):
+    person = with_app().person
+    browser.sign_in(person, now=NOON)
+    codes = codes_on(browser.send("members.make_codes", expect=200))
+    sheet()
+    browser.sign_in(person, now=NOON)
+    browser.fill("members.try_code", {"code": codes[0]})
+
+
+def test_a_code_does_not_take_the_request_for_help_back(browser, session, sheet):
+    person, codes = sheet()
+    enter(browser, person)
+    browser.fill("members.lost_factors", {"reason": "My phone fell into the sea."})
+    browser.fill("members.second_step", {"code": codes[1]})
+    assert session.scalar(select(FactorRemoval.state)).value == "asked"
 
 
 def test_codes_stand_in_for_a_factor_and_are_none_by_themselves(browser, holder, sheet, session):

@@ -118,10 +118,11 @@ def test_in_the_demo_and_where_nobody_demands_it_nobody_is_kept_out(
     assert ("Set up a second way" in page.text) is ("demo" in more)
 
 
-def test_administrators_say_who_has_to(browser, demanded, make, session, audit_actions):
+def test_administrators_say_who_has_to(browser, demanded, make, session, audit_actions, at):
     demanded()
     browser.sign_in(make.staff("administrator"), now=NOON)
     cluster = session.query(Cluster).one()
+    at(NOON + timedelta(minutes=1))
     browser.fill("members.demand_factors", {"demanded": "y", "days": "30"})
     assert (cluster.factors_from, cluster.factor_days) == (NOON, 30)
     browser.fill("members.demand_factors", {"demanded": [], "days": "30"})
