@@ -14,6 +14,7 @@ from portal.news.service import articles
 from portal.platform import signals
 from portal.programmes.service import (
     cohort_endings,
+    cohort_sessions,
     cohorts,
     figure_dictionary,
     figure_requests,
@@ -61,4 +62,5 @@ def init_app() -> None:
         signals.ORGANISATION_RENAMED, company_records.follow_rename, place_owners.follow_rename
     )
     hook_into(signals.REPORT_LISTS_EXPIRED, funder_reports.freeze_disclosure)
+    hook_into(signals.ROLES_CHANGING, cohort_sessions.calendars_follow_roles)
     hook_into(signals.SEAT_GIVEN, meetings.call_newcomer)

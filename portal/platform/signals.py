@@ -4,7 +4,8 @@
 which they were connected, which locks and letters need, in the same transaction.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Protocol
@@ -33,6 +34,13 @@ class OrganisationReceiver(Protocol):
 
     def __call__(self, organisation_id: UUID, *, now: datetime) -> None:
         """Do it, in the transaction of the sender."""
+
+
+class RolesWatcher(Protocol):
+    """What a room does around a change of who is what in an organisation."""
+
+    def __call__(self, organisation_id: UUID, *, now: datetime) -> AbstractContextManager[None]:
+        """Look before the block and act after it, in the transaction of the sender."""
 
 
 class AddressReceiver(Protocol):
@@ -108,6 +116,8 @@ HELP_GIVEN: list[HelpReceiver] = []
 SEAT_GIVEN: list[SeatReceiver] = []
 #: Somebody belongs to an organisation no longer; what came from it ends with it.
 AFFILIATION_ENDED: list[AffiliationReceiver] = []
+#: Somebody gets, changes or loses a role in an organisation; sent with `around`.
+ROLES_CHANGING: list[RolesWatcher] = []
 #: Somebody's account is no more: it was erased, or became a part of another.
 ACCOUNT_ENDED: list[PersonReceiver] = []
 #: An organisation became a part of another, and all that moves there has moved.
@@ -122,3 +132,12 @@ def send(signal: Sequence[Callable[..., None]], *about: object, **context: objec
     """Call every receiver with what the signal is about, and with who and when."""
     for receiver in signal:
         receiver(*about, **context)
+
+
+@contextmanager
+def around(signal: Sequence[RolesWatcher], id: UUID, *, now: datetime) -> Iterator[None]:
+    """Let every receiver see how things stand before a block, and after it."""
+    with ExitStack() as receivers:
+        for receiver in signal:
+            receivers.enter_context(receiver(id, now=now))
+        yield

@@ -1,7 +1,7 @@
 """Sessions of a whole cohort: planned, moved and cancelled, and who came."""
 
 from collections.abc import Collection, Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from dataclasses import asdict, dataclass
 from datetime import datetime
 from uuid import UUID
@@ -21,7 +21,7 @@ from portal.programmes.mails import cohort_sessions as letters
 from portal.programmes.mails.cohort_sessions import Words
 from portal.programmes.queries import cohort_sessions as queries
 from portal.programmes.queries.cohort_sessions import ALL
-from portal.programmes.queries.cohorts import lock_cohort
+from portal.programmes.queries.cohorts import cohorts_attended, lock_cohort
 
 TOO_EARLY = Sentence(N_("Choose a time that is not past."))
 NOT_IN_COHORT = Sentence(N_("The cohort had not begun then. Choose a later time."))
@@ -186,16 +186,13 @@ def notify(session: CohortSession, words: Words, *, now: datetime) -> None:
 
 
 @contextmanager
-def calendars_follow(
-    cohort: Cohort, *, since: datetime | None = None, now: datetime
-) -> Iterator[None]:
+def calendars_follow(cohort: Cohort, *, now: datetime) -> Iterator[None]:
     """Send the sessions to come to whom the block brings in, and take them from whom it lets go.
 
     They are locked after the block, so a cohort's places are taken or given back within or before.
-    With `since`, roles in companies that began or ended after then count as part of the block.
     """
     sessions = [s for s in queries.coming_sessions(cohort, now=now, most=ALL) if s.starts_at > now]
-    before = queries.readers(cohort, now=since or now) if sessions else ()
+    before = queries.readers(cohort, now=now) if sessions else ()
     yield
     after = queries.readers(cohort, now=now) if sessions else ()
     if {*before} == {*after}:
@@ -207,3 +204,12 @@ def calendars_follow(
     come, go = [p for p in after if p not in before], [p for p in before if p not in after]
     for session in (each for each in sessions if not each.cancelled_at):
         mail.queue(*letters.letters(session, come, letters.PLANNED), *letters.releases(session, go))
+
+
+@contextmanager
+def calendars_follow_roles(organisation_id: UUID, *, now: datetime) -> Iterator[None]:
+    """Do as `calendars_follow` in every cohort of a company in which the block changes roles."""
+    with ExitStack() as cohorts:
+        for cohort in cohorts_attended(organisation_id):
+            cohorts.enter_context(calendars_follow(cohort, now=now))
+        yield

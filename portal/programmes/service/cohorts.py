@@ -1,8 +1,7 @@
 """Companies in their cohorts: joining from elsewhere, who is responsible, going on, leaving."""
 
 from collections.abc import Iterable, Sequence
-from contextlib import ExitStack
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from uuid import UUID
 
 from sqlalchemy import select, update
@@ -30,7 +29,7 @@ from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.locks import lock
-from portal.platform.organisations import ended_in_merge, people_of, require_unmerged
+from portal.platform.organisations import people_of, require_unmerged
 from portal.programmes import places, policy
 from portal.programmes.audit_actions import ApplicationAction, CohortAction
 from portal.programmes.mails import cohorts as letters
@@ -422,13 +421,7 @@ def release_tasks(person_id: UUID, organisation_id: UUID, *, now: datetime) -> N
     """Remove a person who left a company as its responsible person and milestone owner."""
     ours = Participation.organisation_id == organisation_id
     responsible = update(Participation).where(ours, Participation.responsible_id == person_id)
-    with ExitStack() as calendars:
-        if not ended_in_merge(person_id, organisation_id):
-            before = now - timedelta.resolution  # the role has ended already
-            for cohort in queries.cohorts_attended(organisation_id):
-                calendars.enter_context(calendars_follow(cohort, since=before, now=now))
-        nobody = responsible.values(responsible_id=None, version=Participation.version + 1)
-        db.session.execute(nobody)
+    db.session.execute(responsible.values(responsible_id=None, version=Participation.version + 1))
     seen_to = update(Milestone).where(
         Milestone.owner_id == person_id,
         Milestone.state.not_in(CLOSED_MILESTONES),

@@ -280,3 +280,19 @@ def test_sessions_pass_from_who_leaves_the_company_to_who_hears_now(
     ]
     expected = [(per.email, "REQUEST"), (per.email, "CANCEL"), (founder.email, "REQUEST")]
     assert sorted(sent) == sorted(expected)
+
+
+def test_sessions_come_and_go_with_the_role_that_binds_the_company(
+    browser, session, make, team, cohort, place, company, founder
+):
+    per = make.colleague(company, "member")
+    browser.sign_in(team)
+    browser.fill("programmes.plan_cohort_session", ANSWERS, id=cohort.id)
+    browser.sign_in(founder)
+    for role in ("representative", "administrator", "member"):
+        live = select(Affiliation.id).filter_by(person_id=per.id, ends_at=None)
+        at = {"slug": company.slug, "id": session.scalars(live).one()}
+        browser.fill("members.change_role", {"role": role}, **at)
+    entries = select(OutgoingMail.calendar).filter_by(recipient=per.email).order_by(OutgoingMail.id)
+    methods = [Calendar.from_ical(each)["METHOD"] for each in session.scalars(entries) if each]
+    assert methods == ["REQUEST", "CANCEL"]

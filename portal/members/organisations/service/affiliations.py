@@ -34,7 +34,7 @@ from portal.platform import audit, mail, signals
 from portal.platform.audit import About
 from portal.platform.auth.who import actor_of
 from portal.platform.newcomers import BLOCKED
-from portal.platform.organisations import people_to_notify, require_unmerged
+from portal.platform.organisations import MERGE_REASON, people_to_notify, require_unmerged
 
 LAST = Sentence(
     N_("This is the last administrator. Make somebody else administrator first, so that the"
@@ -91,7 +91,6 @@ def grant(
         if before.role is role:
             raise Refused(SAME)
         guard_last(before, actor=actor)
-        close(before, actor=actor, now=now)
     else:
         seats.require_free_seat(organisation.id, now=now)
     row = Affiliation(
@@ -102,8 +101,11 @@ def grant(
         starts_at=now,
         granted_by_id=actor.id,
     )
-    db.session.add(row)
-    db.session.flush()
+    with signals.around(signals.ROLES_CHANGING, organisation.id, now=now):
+        if before:
+            close(before, actor=actor, now=now)
+        db.session.add(row)
+        db.session.flush()
     if before:
         revoke_invitations(row.person_id, row.organisation_id, actor=actor, now=now)
         revoke_unused_invitations(row, actor=actor, now=now)
@@ -146,16 +148,17 @@ def part(
     elsewhere ends here and in the rooms that listen, in the same transaction. `succeeds` asks for
     a successor where one is needed.
     """
-    close(row, actor=actor, now=now, reason=reason)
-    acting = update(LoginSession).where(
-        LoginSession.person_id == row.person_id,
-        LoginSession.acting_id == row.organisation_id,
-    )
-    db.session.execute(acting.values(acting_id=None))
-    revoke_invitations(row.person_id, row.organisation_id, actor=actor, now=now)
-    revoke_unused_invitations(row, actor=actor, now=now)
-    about = (row.person_id, row.organisation_id)
-    signals.send(signals.AFFILIATION_ENDED, *about, now=now)
+    watchers = () if reason == MERGE_REASON else signals.ROLES_CHANGING  # there nobody leaves
+    with signals.around(watchers, row.organisation_id, now=now):
+        close(row, actor=actor, now=now, reason=reason)
+        acting = update(LoginSession).where(
+            LoginSession.person_id == row.person_id,
+            LoginSession.acting_id == row.organisation_id,
+        )
+        db.session.execute(acting.values(acting_id=None))
+        revoke_invitations(row.person_id, row.organisation_id, actor=actor, now=now)
+        revoke_unused_invitations(row, actor=actor, now=now)
+        signals.send(signals.AFFILIATION_ENDED, row.person_id, row.organisation_id, now=now)
     if succeeds:
         successions.require_successor(row, cause=SuccessionCause.LEFT, now=now)
 
