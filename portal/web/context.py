@@ -115,6 +115,11 @@ def time_left(value: datetime) -> str:
         return language.translate(N_("closed"))
     if timedelta(days=1) <= length <= TOLD_IN_DAYS:
         return str(ngettext("%(num)s day left", "%(num)s days left", days_until(value)))
+    hour = timedelta(hours=1)
+    if hour <= length < 2 * hour:
+        return language.translate(N_("%(num)s minutes left"), num=length // timedelta(minutes=1))
+    if length > hour:
+        length -= length % hour  # never more time than there is
     return language.translate(N_("%(length)s left"), length=language.span(length))
 
 

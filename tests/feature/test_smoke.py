@@ -26,9 +26,9 @@ def test_a_deadline_is_days_away_in_both_languages(app, at):
     with app.test_request_context():
         for tongue in ("en", "nb"):
             with language.in_language(tongue):
-                lengths = [timedelta(days=9), timedelta(days=2), timedelta(hours=3)]
+                lengths = [timedelta(hours=hours) for hours in (9 * 24, 48, 3.9, 1.6)]
                 told[tongue] = [time_left(now + length) for length in lengths]
     assert told == {
-        "en": ["9 days left", "2 days left", "3 hours left"],
-        "nb": ["9 dager igjen", "2 dager igjen", "3 timer igjen"],
+        "en": ["9 days left", "2 days left", "3 hours left", "96 minutes left"],
+        "nb": ["9 dager igjen", "2 dager igjen", "3 timer igjen", "96 minutter igjen"],
     }

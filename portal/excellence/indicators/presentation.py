@@ -63,7 +63,7 @@ def by_year(values: Mapping[int, int | None], *, until: int) -> Sequence[YearVal
     for year in range(min(values, default=until), until + 1):
         value = values.get(year, value)
         if value is not None:
-            years.append(YearValue(label=str(year), value=round(value / 100, 1)))
+            years.append(YearValue(label=str(year), value=value / 100))
     return years
 
 

@@ -14,6 +14,7 @@ from wtforms.validators import InputRequired, ValidationError
 
 from portal.core.wording import Sentence, list_names
 from portal.models import CallStage, Outcome
+from portal.platform import language
 from portal.platform.auth.who import current_actor
 from portal.platform.language import translate_sentence
 from portal.programmes.forms.decisions import TEXT
@@ -129,7 +130,7 @@ def label_of(row: Row[UUID, str, float | None], cut: Cut) -> str:
     """Name an application with its score, and say that it is tied at the line."""
     if row.score is None:
         return str(row.applicant_name)
-    values = {"applicant": row.applicant_name, "score": round(row.score)}
+    values = {"applicant": row.applicant_name, "score": language.number(round(row.score, 2))}
     if row.id in cut.tied:
         return str(gettext("%(applicant)s (%(score)s, tied at the line)", **values))
     return f"{row.applicant_name} ({values['score']})"

@@ -92,7 +92,8 @@ def disputed_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
 
 def full_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about a mentor without time; it waits only where too much was agreed."""
-    values = {"mentor": row.name, "agreed": round(row.agreed), "offered": row.hours_a_month}
+    agreed = round(float(row.agreed), 1)
+    values = {"mentor": row.name, "agreed": agreed, "offered": row.hours_a_month}
     return Line(
         title=Sentence(FULL[0], values),
         why=Sentence(FULL[1], values),

@@ -67,14 +67,14 @@ def report_number(
 ) -> ReportNumber:
     """Add up the changes that count of so many companies; per cents are averaged."""
     share = len(changes) if figure.unit is FigureUnit.PERCENT and changes else 1
-    before = sum(each.before or 0 for each in changes.values()) // share
+    before = round(sum(each.before or 0 for each in changes.values()) / share)
     closed = [str(id) for id, each in changes.items() if each.closed and not each.now]
     return ReportNumber(
         key=f"figure.{figure.key}",
         name=asdict(in_both(distinct_name(figure, among))),
         unit=UNITS.get(figure.unit, "hundredths"),
         before=None if figure.total is FigureTotal.SUM else before,
-        value=sum(each.now for each in changes.values()) // share,
+        value=round(sum(each.now for each in changes.values()) / share),
         who={str(id): [each.before, each.now] for id, each in changes.items()},
         asked=companies,
         closed=closed,
