@@ -416,7 +416,9 @@ class LinkForm(BlankForm):
 class LinkEndForm(BlankForm):
     """From which day a company does not control another any more."""
 
-    valid_to = DayField(_("On which day did it end?"), [InputRequired(_("Choose a day."))])
+    valid_to = DayField(
+        _("From which day is it no longer so?"), [InputRequired(_("Choose a day."))]
+    )
 
 
 class SchemeForm(Form):

@@ -166,8 +166,8 @@ def start_of(day: date) -> datetime:
 
 
 def end_of(day: date) -> datetime:
-    """Return when an office closes on a day."""
-    return datetime.combine(day, time(16), ZoneInfo(language.zone()))
+    """Return when a day ends where the cluster is."""
+    return datetime.combine(day, time(23, 59), ZoneInfo(language.zone()))
 
 
 def of_organisation(

@@ -70,7 +70,10 @@ class BallotFields(ReplacementMixin, Form):
     )
     record_on = DayField(
         _("Record day"),
-        description=_("Who is a member in good standing on this day may vote."),
+        description=_(
+            "Who is a member in good standing on this day may vote. Members who are entered after"
+            " the vote has opened do not."
+        ),
         validators=[InputRequired(_("Choose a day."))],
     )
     opens_at = ZonedField(_("Opens"), validators=[A_TIME])
