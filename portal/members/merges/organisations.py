@@ -302,6 +302,7 @@ def move_number(survivor: Organisation, duplicate: Organisation) -> None:
     duplicate.number_kind, duplicate.number = NumberKind.NONE, None
     db.session.flush()  # a number is one organisation's at a time
     survivor.number_kind, survivor.number, survivor.country = kind, number, country
+    survivor.legal_name = duplicate.legal_name
     survivor.legal_form = duplicate.legal_form or survivor.legal_form
     survivor.industry_code = survivor.industry_code or duplicate.industry_code
 

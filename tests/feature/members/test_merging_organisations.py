@@ -149,6 +149,7 @@ def test_its_addresses_lead_to_the_other(browser, make, merged, make_listed):
 def test_a_number_goes_along_where_the_other_has_none(session, make, merged):
     kept = make.Organisation()
     registered = {"number": NUMBER, "legal_form": "ENK", "industry_code": "62.010"}
+    registered["legal_name"] = "Kari Lie Lyd"
     lost = make.Organisation(number_kind=NumberKind.NORWEGIAN, **registered)
     merged(lost, kept)
     session.expire_all()
