@@ -12,6 +12,7 @@ from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import Affiliation, AffiliationRole, Organisation, Person, PersonState
+from portal.models.members.addresses import is_reachable
 from portal.models.members.people import is_notified
 
 #: The reason that a role keeps which ended in a merge.
@@ -106,6 +107,14 @@ def people_to_notify(
 def people_who_bind(organisation_id: UUID, *, now: datetime) -> Sequence[Person]:
     """Return who represents an organisation and may be written to."""
     return people_to_notify(organisation_id, Affiliation.role.in_(BINDING), now=now)
+
+
+def people_or_representatives(
+    organisation_id: UUID, concerned: ColumnElement[bool], *, now: datetime
+) -> Sequence[Person]:
+    """Return who is `concerned`; where letters reach none of them, who binds the organisation."""
+    people = people_to_notify(organisation_id, concerned & is_reachable(), now=now)
+    return people or people_who_bind(organisation_id, now=now)
 
 
 def is_affiliated(person_id: UUID, organisation_id: UUID, *, now: datetime) -> bool:

@@ -7,6 +7,7 @@ from flask import flash
 from flask_babel import gettext as _
 
 from portal.models import Person
+from portal.platform.mail import is_unreachable
 from portal.platform.organisations import people_who_bind
 from portal.web.access import request_time
 
@@ -17,8 +18,9 @@ def flash_written_to(organisation_id: UUID, text: str) -> None:
 
 
 def flash_read_by(readers: Sequence[Person | str], text: str) -> None:
-    """Say that a company is told, if its letter has any readers: people, or addresses."""
-    if readers:
+    """Say that a company is told, if its letter reaches one of these people or addresses."""
+    addresses = (each if isinstance(each, str) else each.email for each in readers)
+    if not all(map(is_unreachable, addresses)):
         flash(text, "good")
     else:
-        flash(_("Saved. The company has no representative here, so tell it yourself."), "warning")
+        flash(_("Saved. Our letters reach nobody at the company, so tell it yourself."), "warning")

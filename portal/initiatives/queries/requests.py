@@ -56,7 +56,9 @@ from portal.models import (
     ResultRow,
 )
 from portal.models.members.people import is_notified
-from portal.platform.organisations import people_to_notify, people_who_bind
+from portal.platform.organisations import (
+    people_or_representatives,
+)
 from portal.platform.paging import Order, PageOfRows, page
 
 NEWEST = Order(HelpRequest.created_at, HelpRequest.id, descending=True)
@@ -300,8 +302,7 @@ def people_who_work_on(request: HelpRequest, *, now: datetime) -> Sequence[Perso
 def people_who_asked(request: HelpRequest, *, now: datetime) -> Sequence[Person]:
     """Return who hears of an answer: whoever asked, or those who bind the company they left."""
     whoever = Affiliation.person_id == (request.asked_by.merged_into_id or request.asked_by_id)
-    people = people_to_notify(request.organisation_id, whoever, now=now)
-    return people or people_who_bind(request.organisation_id, now=now)
+    return people_or_representatives(request.organisation_id, whoever, now=now)
 
 
 def late_requests(*, today: date) -> Select[HelpRequest]:

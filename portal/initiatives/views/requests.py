@@ -25,6 +25,7 @@ from portal.models import HelpRequest, HelpState
 from portal.platform.cluster import today
 from portal.platform.language import moment, nameless
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
+from portal.web.flashes import flash_read_by
 from portal.web.forms.form import Form
 
 
@@ -143,7 +144,9 @@ def call_off(help_request: HelpRequest, form: CallOffForm) -> ResponseReturnValu
         return form.page("initiatives/call_off.html", help_request=help_request)
     reason = form.reason.data or ""
     service.call_off(help_request, reason, actor=current_actor(), now=request_time())
-    flash(_("They are told why."))
+    flash_read_by(
+        queries.people_who_asked(help_request, now=request_time()), _("They are told why.")
+    )
     return back_to(help_request)
 
 

@@ -33,7 +33,9 @@ from portal.news.audit_actions import NewsAction
 from portal.platform.auth.roles import in_force
 from portal.platform.auth.who import request_time
 from portal.platform.moments import moments
-from portal.platform.organisations import people_to_notify, people_who_bind
+from portal.platform.organisations import (
+    people_or_representatives,
+)
 from portal.platform.paging import Order, PageOfRows, page
 
 BY_EDITED = Order(Article.edited_at, Article.id, descending=True)
@@ -324,5 +326,5 @@ def proposers(article: Article, *, now: datetime) -> Sequence[Person]:
     """Return who hears of a proposal: its author; if they are gone, the representatives."""
     if article.proposed_for_id is None:
         return ()
-    author = people_to_notify(article.proposed_for_id, Person.id == article.author_id, now=now)
-    return author or people_who_bind(article.proposed_for_id, now=now)
+    is_author = Person.id == article.author_id
+    return people_or_representatives(article.proposed_for_id, is_author, now=now)

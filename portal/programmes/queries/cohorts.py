@@ -13,7 +13,6 @@ from portal.core.errors import present
 from portal.extensions import db
 from portal.models import (
     Actor,
-    Affiliation,
     AidEntry,
     Application,
     ApplicationState,
@@ -36,7 +35,10 @@ from portal.models import (
     ResultRow,
     StartCheck,
 )
-from portal.platform.organisations import BINDING, people_to_notify, people_who_bind
+from portal.platform.organisations import (
+    people_or_representatives,
+    people_who_bind,
+)
 from portal.platform.paging import Order, PageOfRows, page
 from portal.programmes.audit_actions import CohortAction
 from portal.programmes.queries.offers import select_offered_companies
@@ -193,9 +195,7 @@ def milestones(participation: Participation, *, actor: Actor) -> Sequence[Milest
 def company_to_notify(participation: Participation, *, now: datetime) -> Sequence[Person]:
     """Return who hears about a company's part in a cohort: the responsible, else who binds it."""
     id, responsible = participation.organisation_id, Person.id == participation.responsible_id
-    return people_to_notify(id, responsible, now=now) or people_to_notify(
-        id, Affiliation.role.in_(BINDING), now=now
-    )
+    return people_or_representatives(id, responsible, now=now)
 
 
 def lock_cohort(id: UUID) -> Cohort:

@@ -7,6 +7,7 @@ from sqlalchemy import ColumnElement, or_, select
 
 from portal.extensions import db
 from portal.models import Affiliation, Mentor, Mentoring, MentorSession, Participation, Person
+from portal.models.members.addresses import is_reachable
 from portal.models.members.people import is_notified
 from portal.platform.organisations import BINDING, people_to_notify
 
@@ -32,7 +33,7 @@ def company_side(
 ) -> Sequence[Person]:
     """Return who is `concerned` in a company, else who binds it; a mentor is the other side."""
     id, is_other = participation.organisation_id, Person.id != mentor.person_id
-    people = people_to_notify(id, concerned & is_other, now=now)
+    people = people_to_notify(id, concerned & is_other & is_reachable(), now=now)
     return people or people_to_notify(id, Affiliation.role.in_(BINDING) & is_other, now=now)
 
 

@@ -29,6 +29,7 @@ from portal.models import (
     Person,
     Reminder,
 )
+from portal.models.members.addresses import is_reachable
 from portal.platform import audit, cluster, language, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
@@ -148,7 +149,8 @@ def people_to_ask(request: FigureRequest, *, now: datetime) -> Sequence[Person]:
     application = place.application if place else request.application
     first = [place and place.responsible_id, application and application.lead_id]
     for id in filter(None, first):
-        if people := people_to_notify(request.organisation_id, Person.id == id, now=now):
+        is_reached = (Person.id == id) & is_reachable()
+        if people := people_to_notify(request.organisation_id, is_reached, now=now):
             return people
     return people_who_bind(request.organisation_id, now=now)
 

@@ -280,7 +280,7 @@ def end_participation(participation: Participation, form: EndForm) -> ResponseRe
         flash_applicant_told(present(came_by), text)
     else:
         service.terminate(participation, reason=reason, by_language=texts, actor=actor, now=now)
-        flash(_("The participation has ended. Its place is free."))
+        flash_told(participation, _("The participation has ended. Its place is free."))
     return redirect_to_cohort(participation.id)
 
 

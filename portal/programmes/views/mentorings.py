@@ -12,6 +12,7 @@ from portal.programmes.queries import mentor_sessions as session_queries
 from portal.programmes.queries import mentorings as queries
 from portal.programmes.queries.cohorts import participation as find_participation
 from portal.programmes.service import mentor_sessions, mentorings
+from portal.programmes.views.flashes import flash_both_told
 from portal.programmes.views.mentors import bp
 from portal.web.access import allows, current_actor, request_time, sees
 
@@ -24,7 +25,7 @@ def match(participation: Participation, form: MatchForm) -> ResponseReturnValue:
         return form.page("programmes/mentors/match.html", participation=participation)
     actor, now = current_actor(), request_time()
     mentoring = mentorings.agree(participation, form.chosen_id, form.terms(), actor=actor, now=now)
-    flash(_("The mentor and the company are told."), "good")
+    flash_both_told(mentoring, _("The mentor and the company are told."))
     return redirect(url_for(".mentoring", id=mentoring.id))
 
 
@@ -65,7 +66,7 @@ def change_terms(mentoring: Mentoring, form: ChangeTermsForm) -> ResponseReturnV
 def end_mentoring(mentoring: Mentoring) -> ResponseReturnValue:
     """End what goes on between a mentor and a company."""
     mentorings.end(mentoring, actor=current_actor(), now=request_time())
-    flash(_("Ended. Both sides are told."))
+    flash_both_told(mentoring, _("Ended. Both sides are told."))
     return redirect(url_for(".mentoring", id=mentoring.id))
 
 

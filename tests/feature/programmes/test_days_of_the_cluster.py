@@ -149,4 +149,7 @@ def test_who_was_asked_to_read_on_new_years_night_read_in_the_new_year(browser, 
     before = make.Reviewer(created_at=datetime(2025, 12, 31, 23, 30, tzinfo=UTC))
     stage = make.CallStage(call=make.Call(programme=before.stage.call.programme))
     browser.sign_in(team)
-    assert f"{before.person.name} (2026)" in browser.get("programmes.reviewers", id=stage.id).text
+    assert (
+        f"{before.person.name}, {before.person.email} (2026)"
+        in browser.get("programmes.reviewers", id=stage.id).text
+    )

@@ -25,6 +25,7 @@ from portal.models import (
     ConsultationResponse,
     Person,
 )
+from portal.models.members.addresses import is_reachable
 from portal.models.members.people import is_asked
 from portal.platform import audit, mail
 from portal.platform.audit import About
@@ -243,7 +244,7 @@ def recipients_of(response: ConsultationResponse, *, now: datetime) -> Sequence[
         ),
     )
     wrote = (Person.id == response.author_id) | Person.id.in_(saved_by)
-    authors = people_to_notify(organisation_id, wrote, now=now)
+    authors = people_to_notify(organisation_id, wrote & is_reachable(), now=now)
     return authors or representatives_of(organisation_id, now=now)
 
 

@@ -21,7 +21,10 @@ from portal.platform.auth.roles import in_force
 
 
 def is_from_inviter(*, now: datetime) -> ColumnElement[bool]:
-    """Return what is true of an invitation whose sender passes `policy.manages_invitation`."""
+    """Return what is true of an invitation whose sender passes `policy.manages_invitation`.
+
+    A second factor that is overdue is not looked at: the sender can mend that at once.
+    """
     of_office = exists().where(
         StaffGrant.person_id == Invitation.invited_by_id,
         StaffGrant.role.in_((StaffRole.MEMBERSHIP, StaffRole.ADMINISTRATOR)),
@@ -33,7 +36,8 @@ def is_from_inviter(*, now: datetime) -> ColumnElement[bool]:
         Affiliation.role == AffiliationRole.ADMINISTRATOR,
         *in_force(Affiliation, now=now),
     )
-    return Invitation.invited_by.has(Person.state == PersonState.ACTIVE) & (of_office | administers)
+    can_act = (Person.state == PersonState.ACTIVE) & Person.verified_at.is_not(None)
+    return Invitation.invited_by.has(can_act) & (of_office | administers)
 
 
 def former_senders(organisation_id: UUID, *, now: datetime) -> Collection[UUID]:
