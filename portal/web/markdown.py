@@ -37,6 +37,9 @@ DEEPEST = 2 * MOST_LEVELS + 4
 LEVELS = {"blockquote", "bullet_list", "ordered_list"}
 #: What people type and Markdown would make something else of, or leave out.
 NOT_MEANT = ("image", "code", "lheading", "reference")
+ADDRESS_GOES_ON = re.compile(r"_[-_/]{0,9}[^\W_]")
+#: So far before an underscore the beginning of an address is looked for.
+LONGEST_ADDRESS = 500
 
 
 @lru_cache(maxsize=512)
@@ -92,6 +95,7 @@ def reader() -> "MarkdownIt":
     options = {"html": False, "breaks": True, "maxNesting": DEEPEST}
     parser = MarkdownIt("commonmark", options).disable(NOT_MEANT)
     parser.inline.ruler.before("emphasis", "stars_in_words", keep_stars_in_words)
+    parser.inline.ruler.before("emphasis", "addresses", keep_underscores_in_addresses)
     parser.core.ruler.push("lower_headings", lower_headings)
     parser.core.ruler.push("link_addresses", link_addresses)
     return parser
@@ -104,6 +108,19 @@ def keep_stars_in_words(state: "StateInline", silent: bool) -> bool:
         return False
     if not silent:
         state.pending += "*"
+    state.pos += 1
+    return True
+
+
+def keep_underscores_in_addresses(state: "StateInline", silent: bool) -> bool:
+    """Leave an underscore inside a web address as it is: /d/1a-_bc_-d/edit."""
+    if not ADDRESS_GOES_ON.match(state.src, state.pos):
+        return False
+    line = state.src[max(state.pos - LONGEST_ADDRESS, 0) : state.pos].rpartition("\n")[2]
+    if "://" not in line.rpartition(" ")[2]:
+        return False
+    if not silent:
+        state.pending += "_"
     state.pos += 1
     return True
 

@@ -7,8 +7,8 @@ from collections.abc import Iterator, Sequence
 BULLET = re.compile(r"\A([ \t]*)(?:([•▪●‣■])[ \t]*|([◦○])[ \t]*|·[ \t]+|[-–*§]\t+|(o)\t+)(?=\S)")
 NUMBERED = re.compile(r"\A([ \t]*)([0-9]{1,9})([.)])(?=[ \t])")
 ITEM = re.compile(r"\A[ \t]*(?:[-*+]|[0-9]{1,9}[.)])[ \t]")
-#: More than a number: no quotation.
-GREATER = re.compile(r"\A([ \t]*)>(?=[ \t]*[0-9])")
+#: More than a number, or a number that is added: no quotation, and no list.
+SIGN = re.compile(r"\A([ \t]*)([>+])(?=[ \t]*[0-9])")
 CODE = "```"
 
 
@@ -23,6 +23,8 @@ def as_markdown(text: str) -> str:
             in_code = not in_code
         if not in_code and not line.startswith(CODE):
             line = as_item(line) if place in listed else without_marks(as_item(line))
+            if item := ITEM.match(line):
+                line = item[0] + without_marks(line[item.end() :])
             if written and ends_list(written[-1], line):
                 written.append("")
         written.append(line)
@@ -39,8 +41,8 @@ def as_item(line: str) -> str:
 
 
 def without_marks(line: str) -> str:
-    """Keep a number at the beginning of a line from becoming a list or a quotation."""
-    return GREATER.sub(r"\1\\>", NUMBERED.sub(r"\1\2\\\3", line))
+    """Keep a number at the beginning of a line or an item from becoming a list or a quotation."""
+    return SIGN.sub(r"\1\\\2", NUMBERED.sub(r"\1\2\\\3", line))
 
 
 def ends_list(before: str, line: str) -> bool:

@@ -1,5 +1,6 @@
 """Rules for mentor sessions: office hours, overlaps and outcomes."""
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, time, timedelta
@@ -104,7 +105,11 @@ def can_be_planned(session: MentorSession) -> bool:
     return session.planned_at is None and place is not None and place.is_present
 
 
+#: What people put before a point. A minus that touches its number is none, nor is “17.” of a day.
+MARKS = re.compile(r"\A(?:[\s•*]|[-–](?![0-9])|[0-9]{1,2}\)|[0-9]{1,2}\.(?= +[A-ZÆØÅ]))+")
+
+
 def agreed_points(text: str) -> Sequence[str]:
     """Return what was agreed, a line each, without the marks that people put before a point."""
-    lines = (line.strip().lstrip("-–•* ").strip() for line in text.splitlines())
+    lines = (MARKS.sub("", line).strip() for line in text.splitlines())
     return [line for line in lines if line]

@@ -36,6 +36,10 @@ def test_bold_and_italics_stay_also_in_each_other():
         ("[The plan](https://fair.example/a)", "The plan (https://fair.example/a)"),
         ("www.fair.example or ola@fair.example", "www.fair.example or ola@fair.example"),
         ("17. mai: Smith & <Sons>", "17. mai: Smith & <Sons>"),
+        ("- >50 employees\n- 17. mai", "– >50 employees\n– 17. mai"),
+        ("1. 15. mars: opens\n2. 1. juni: closes", "1. 15. mars: opens\n2. 1. juni: closes"),
+        ("+ 200 000 in grants", "+ 200 000 in grants"),
+        ("_See https://fair.example/a-_bc_-d_", "See https://fair.example/a-_bc_-d"),
         ("```\n**as typed**\n```", "**as typed**"),
     ],
 )

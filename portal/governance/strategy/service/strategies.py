@@ -40,6 +40,7 @@ from portal.platform.audit import About
 from portal.platform.locks import lock
 from portal.platform.repeats import is_repeat
 from portal.platform.versions import require_version
+from portal.web.paragraphs import plain_text
 
 IN_USE = Sentence(
     N_("Thoughts from a consultation went into this. Let them go elsewhere first. If their givers"
@@ -343,8 +344,8 @@ def adopt_first(
         title, text = (str(language.localized_text(strategy, name)) for name in ("title", "text"))
     mistaken = queries.resolution_by_mistake()
     resolution = Resolution(
-        number=next_number(decided_on.year), body=body, title=title, text=text or title,
-        outcome=ResolutionOutcome.ADOPTED, decided_on=decided_on,
+        number=next_number(decided_on.year), body=body, title=title,
+        text=plain_text(text) or title, outcome=ResolutionOutcome.ADOPTED, decided_on=decided_on,
         audience=GovernanceAudience.MEMBERS, created_at=now,
         supersedes_id=mistaken.id if mistaken else None,
     )  # fmt: skip

@@ -57,6 +57,7 @@ from portal.platform.approvals import still_counts
 from portal.platform.audit import About
 from portal.platform.language import localized_text
 from portal.platform.organisations import has_left
+from portal.web.paragraphs import plain_text
 
 NOT_SECRET = Sentence(N_("The portal counts this vote itself."))
 NOT_CLOSED = Sentence(N_("This can be done when the vote is closed, until it is certified."))
@@ -284,11 +285,11 @@ def make_resolution(
     resolution = Resolution(
         body=ballot.body,
         title=title,
-        text=text,
+        text=plain_text(text),
         title_en=ballot.title_en,
         title_nb=ballot.title_nb,
-        text_en=ballot.text_en,
-        text_nb=ballot.text_nb,
+        text_en=plain_text(ballot.text_en),
+        text_nb=plain_text(ballot.text_nb),
         outcome=outcome(ballot.majority, votes, turnout(ballot)),
         decided_on=decided_on,
         audience=GovernanceAudience.MEMBERS,
