@@ -2,8 +2,9 @@
 
 from sqlalchemy import select
 
+from portal.aid.queries.ledger import REGISTER
 from portal.aid.rules import working_days_after
-from portal.models import AidKind, AidNotice, CompanyRecord
+from portal.models import AidKind, AidNotice, CompanyRecord, Reminder
 from tests.factories import days
 
 
@@ -18,6 +19,21 @@ def test_the_time_for_a_correction_goes_with_the_registration(browser, session, 
     assert notice.register_due_on > due
     browser.press("aid.registered", "It is not there after all", id=entry.id)
     assert notice.register_due_on == due
+
+
+def test_only_the_grant_that_is_to_be_corrected_is_reminded_of_anew(browser, session, make):
+    own, other = (
+        AidNotice(entry=make.AidEntry(kind=AidKind.GRANTED), register_due_on=days(5).date())
+        for _each in range(2)
+    )
+    session.add_all([own, other])
+    session.flush()
+    for each in (own, other):
+        session.add(Reminder(subject_id=each.id, rule=REGISTER, sent_at=days(0)))
+    browser.sign_in(make.staff("programmes"))
+    browser.fill("aid.registered", {"registered_on": days(0).date().isoformat()}, id=own.entry_id)
+    browser.fill("aid.take_back", {"amount": "5 000", "reason": "Left early"}, id=own.entry_id)
+    assert session.scalars(select(Reminder.subject_id).filter_by(rule=REGISTER)).all() == [other.id]
 
 
 def test_another_reference_does_not_say_that_the_sum_is_corrected(browser, session, make):

@@ -4,7 +4,8 @@ import pytest
 from sqlalchemy import select
 
 from portal.events import jobs
-from portal.models import OutgoingMail
+from portal.events.queries.due import closing_rule
+from portal.models import OutgoingMail, Reminder
 from tests.factories import days
 
 
@@ -34,13 +35,16 @@ def test_a_registration_that_closes_earlier_is_reminded_of_again(
     app, browser, session, make, delegate
 ):
     delegate.registration.registered_by = coordinator = make.colleague(delegate.organisation)
-    for number, closes_at in enumerate((days(2.9), days(1)), start=1):
+    other, told_at = make.Event(starts_at=days(90), registration_closes_at=days(2.9)), days(-0.05)
+    session.add(Reminder(subject_id=other.id, rule=closing_rule(other), sent_at=told_at))
+    for closes_at, number in ((days(2.9), 1), (days(2.9), 1), (days(1), 2)):
         terms = {"registration_closes_at": f"{closes_at:%Y-%m-%dT%H:%M}"}
         browser.fill("events.edit_event", terms, slug=delegate.event.slug)
         session.commit()
         with app.app_context():
             jobs.remind()
         assert len(texts(session, coordinator.email)) == number
+    assert session.scalar(select(Reminder.sent_at).filter_by(subject_id=other.id)) == told_at
 
 
 def test_a_running_event_is_not_moved_to_have_ended(browser, make):

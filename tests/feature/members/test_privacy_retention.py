@@ -26,6 +26,7 @@ from portal.models import (
     NameWord,
     OutgoingMail,
     Person,
+    Reminder,
     RetentionRun,
     RunState,
     SessionState,
@@ -273,6 +274,13 @@ def test_who_was_asked_is_not_asked_again_because_somebody_else_is(app, session,
         session.commit()
         with app.app_context(), transaction():
             assert batches.clear_batch(rules_retention.BY_KEY["dormant"], now=clock.now()) == 1
+
+
+def test_who_is_asked_is_not_told_anew_what_they_were_told_before(app, admin, session, make):
+    silent = make.Person(created_at=ago(1000))
+    session.add(Reminder(subject_id=silent.id, rule="called:meeting", sent_at=ago(1)))
+    assert clear(app, admin, session, "dormant") == {"dormant": (1, 1)}
+    assert how_many(session, Reminder, Reminder.rule == "called:meeting") == 1
 
 
 @pytest.mark.both_databases

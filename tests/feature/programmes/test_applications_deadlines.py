@@ -132,6 +132,22 @@ def test_whoever_begins_on_the_last_days_is_not_reminded_of_what_they_just_read(
     assert len(mails(session)) == 1
 
 
+def test_who_was_just_given_more_time_is_not_reminded_on_its_heels(
+    browser, session, sweep, call, company, draft, team
+):
+    call.closes_at, draft.created_at = days(2), days(-30)
+    browser.sign_in(team)
+    more_time = {
+        "organisation": company.display_name, "until": f"{days(5):%Y-%m-%dT%H:%M}",
+        "reason": "You were ill.",
+    }  # fmt: skip
+    browser.fill("programmes.extensions", more_time, id=call.id)
+    sweep(days(0))
+    assert "application.reminded" not in actions(session)
+    sweep(days(4.5))
+    assert actions(session).count("application.reminded") == 1
+
+
 def test_a_reminder_is_in_its_readers_language_and_names_who_leads(
     session, sweep, make, call, company, draft
 ):

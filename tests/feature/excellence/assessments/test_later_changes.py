@@ -2,6 +2,7 @@
 
 from datetime import UTC, date, datetime
 from io import BytesIO
+from uuid import uuid4
 from zoneinfo import ZoneInfo
 
 import pytest
@@ -188,7 +189,9 @@ def test_evidence_and_result_outlast_aims_documents_and_the_set(
 def test_the_office_is_reminded_to_freeze_anew_for_a_visit_that_is_postponed_late(
     at, app, browser, session, office, frozen
 ):
-    session.add(Reminder(subject_id=frozen.id, rule=FREEZE, sent_at=FROZEN_AT))
+    another_assessment = uuid4()
+    for id in (frozen.id, another_assessment):
+        session.add(Reminder(subject_id=id, rule=FREEZE, sent_at=FROZEN_AT))
     at(now := datetime(2026, 5, 26, 9, tzinfo=UTC))
     browser.sign_in(office)
     browser.fill("assessments.visit", {"first": "2026-06-15", "last": "2026-06-16"}, id=frozen.id)
@@ -198,3 +201,4 @@ def test_the_office_is_reminded_to_freeze_anew_for_a_visit_that_is_postponed_lat
     with app.app_context(), transaction():
         remind_to_freeze(now=now)
     assert len(session.scalars(letters).all()) == before + 1
+    assert another_assessment in session.scalars(select(Reminder.subject_id)).all()

@@ -97,8 +97,10 @@ def test_a_minimum_that_cannot_be_read_is_remembered_until_it_is_entered(
     assert "at most 10 %" in row
     assert "Enter the official minimum" in row
     assert "“at most 10 %”" in browser.get("label.edit_indicator", id=own.id).text
+    browser.fill("label.edit_indicator", {"at_most": "y"}, id=own.id)
+    assert not own.at_most, "without a number there is no limit, and zero shows nothing"
     browser.fill("label.edit_indicator", {"minimum": "10", "at_most": "y"}, id=own.id)
-    assert [indicator_status(own, value) for value in (0, 8_60, 10_01)] == [
+    assert [indicator_status(own, value) for value in (0, 10_00, 10_01)] == [
         IndicatorStatus.REACHED, IndicatorStatus.REACHED, IndicatorStatus.MISSED,
     ]  # fmt: skip
     assert "Official minimum: at most 10 %" in browser.get("label.indicator", id=own.id).text
@@ -186,9 +188,18 @@ def test_only_an_official_minimum_fails(make):
     below = {"unit": IndicatorUnit.PERCENT, "aim": 80_00}
     assert indicator_status(make.Indicator(**below), 50_00) is IndicatorStatus.BELOW
     assert indicator_status(make.Indicator(minimum=60_00, **below), 50_00) is IndicatorStatus.MISSED
+    assert indicator_status(make.Indicator(minimum=60_00, **below), 0) is IndicatorStatus.MISSED
     assert (
         indicator_status(make.Indicator(minimum=40_00, **below), 50_00) is IndicatorStatus.REACHED
     )
+
+
+def test_without_minimum_or_aim_only_what_has_to_be_there_is_reached(make):
+    present, number = (
+        make.Indicator(unit=unit) for unit in (IndicatorUnit.PRESENT, IndicatorUnit.NUMBER)
+    )
+    assert indicator_status(present, 100) is IndicatorStatus.REACHED
+    assert indicator_status(number, 100) is IndicatorStatus.KNOWN
 
 
 def test_minimums_stay_once_the_cluster_was_assessed_by_them(app, session, browser, make):

@@ -2,11 +2,13 @@
 
 from sqlalchemy import select
 
+from portal.governance.meetings.service.letters import call_rule
 from portal.models import (
     BodyMeetingState,
     MeetingAttendance,
     MemberAttendance,
     Presence,
+    Reminder,
 )
 from tests.factories.base import days
 from tests.feature.governance.meetings.test_convocation import facts
@@ -30,6 +32,19 @@ def test_who_has_left_was_still_at_earlier_meetings(browser, session, make, meet
     browser.sign_in(kari)
     browser.fill("governance.edit_meeting", {"place": "Bergen"}, id=meeting.id)
     assert session.scalars(select(MeetingAttendance.id)).all() == [was_there]
+
+
+def test_who_has_left_stays_called_to_the_meeting_of_another_body(
+    browser, session, make, meeting, kari, elect
+):
+    meeting.state, meeting.called_at = BodyMeetingState.CALLED, days(-1)
+    left, other = elect("Ola Vik", ends_at=days(-0.5)), make.BodyMeeting()
+    for each in (meeting, other):
+        session.add(Reminder(subject_id=left.person_id, rule=call_rule(each), sent_at=days(-1)))
+    browser.sign_in(kari)
+    browser.fill("governance.edit_meeting", facts(days(12)), id=meeting.id)
+    calls = select(Reminder.rule).filter_by(subject_id=left.person_id)
+    assert session.scalars(calls).all() == [call_rule(other)]
 
 
 def test_a_day_that_is_put_right_changes_nothing_of_who_was_at_another_meeting(

@@ -89,9 +89,10 @@ def test_people_are_reminded_of_the_new_deadline_too(app, browser, session, make
     at(datetime(2026, 4, 9, 12, tzinfo=UTC))
     assert len(reminded()) == 1
     other = make.Application(call=make.Call())
-    session.add(Reminder(subject_id=other.id, rule="deadline-day", sent_at=clock.now()))
+    for rule in ("deadline-day", "correction"):
+        session.add(Reminder(subject_id=other.id, rule=rule, sent_at=clock.now()))
     browser.fill("programmes.edit_call", LATER, id=draft.id)
-    assert other.id in session.scalars(select(Reminder.subject_id))
+    assert session.query(Reminder).filter_by(subject_id=other.id).count() == 2
     assert len(reminded()) == 1, "five days are left, and they heard of the deadline just now"
     at(datetime(2026, 4, 13, 14, tzinfo=UTC))
     assert len(reminded()) == 2

@@ -220,6 +220,21 @@ def test_who_is_late_is_reminded_once(app, session, make, read):
     assert session.scalars(select(Reminder.rule)).all() == ["reviews-day"]
 
 
+def test_a_later_deadline_repeats_only_its_own_reminders_that_are_yet_to_come(
+    browser, session, make, stage
+):
+    own, other = make.Reviewer(stage=stage), make.Reviewer()
+    for reviewer in (own, other):
+        for rule in ("reviews-day", "reviews-week"):
+            session.add(Reminder(subject_id=reviewer.id, rule=rule, sent_at=days(0)))
+    browser.sign_in(make.staff("programmes"))
+    later = {"reviews_due_at": f"{days(3):%Y-%m-%dT%H:%M}"}
+    browser.fill("programmes.edit_stage", later, id=stage.id)
+    assert set(session.execute(select(Reminder.subject_id, Reminder.rule))) == {
+        (own.id, "reviews-week"), (other.id, "reviews-day"), (other.id, "reviews-week"),
+    }  # fmt: skip
+
+
 @pytest.mark.parametrize("state", ["blocked", "closed"])
 def test_who_cannot_sign_in_is_given_nothing_to_read(browser, session, make, stage, state):
     make.Reviewer(stage=stage, person=make.Person(name="Ann Gone", state=state), capacity=5)
