@@ -226,10 +226,14 @@ def apply_role(
     """Give a person their place in an organisation; another that they had there ends."""
     before = affiliations.live_affiliation(person.id, organisation.id)
     if before is None:
-        affiliations.affiliate(person, organisation, role=role, title=title, actor=actor, now=now)
+        affiliations.affiliate(
+            person, organisation, role=role, title=title, quiet=True, actor=actor, now=now
+        )
         return
     if before.role is not role:
-        row = affiliations.grant(person, organisation, role=role, title=title, actor=actor, now=now)
+        row = affiliations.grant(
+            person, organisation, role=role, title=title, quiet=True, actor=actor, now=now
+        )
     else:
         row = change_title(before, title, actor=actor, now=now)
     about = affiliations.affiliation_audit_context(row, actor=actor)

@@ -6,9 +6,9 @@ import pytest
 from sqlalchemy import select
 
 from portal.members.imports.apply import BATCH
-from portal.models import Affiliation, Membership, Person
+from portal.models import Affiliation, Membership, OutgoingMail, Person
 from tests.factories.base import days
-from tests.feature.members.import_steps import checked, csv, written
+from tests.feature.members.import_steps import FJORD, HEADINGS, checked, csv, written
 
 SPELL = ["Bedrift", "Medlemskap", "Fra", "Til", "Utmeldt"]
 
@@ -139,3 +139,12 @@ def test_who_lapsed_long_ago_comes_back_by_a_row_with_its_own_days(session, brin
         bring(SPELL, ["Fjord", "gull", "2026-01-01", "2026-12-31", ""])
         assert sorted(years for years, _end in spells(session)) == [[2015], [2026]]
     assert set(session.scalars(select(Membership.billing_email))) == {"pay@fjord.example"}
+
+
+def test_a_representative_from_a_list_gets_no_sessions_by_mail(browser, session, make, work):
+    company = make.Organisation(display_name=FJORD[0], number_kind="norwegian", number=FJORD[1])
+    place = make.Participation(organisation=company)
+    make.CohortSession(cohort=place.cohort, starts_at=days(3))
+    written(browser, session, work, csv(HEADINGS, FJORD))
+    assert session.scalars(select(Affiliation)).one().organisation == company
+    assert not session.scalars(select(OutgoingMail)).all()

@@ -79,10 +79,14 @@ def grant(
     *,
     role: AffiliationRole,
     title: str = "",
+    quiet: bool = False,
     actor: Actor,
     now: datetime,
 ) -> Affiliation:
-    """Give somebody a role, replacing one they may have. The caller checks rights."""
+    """Give somebody a role, replacing one they may have. The caller checks rights.
+
+    With `quiet`, other rooms send no letters about it.
+    """
     lock(organisation.id)
     require_unmerged(organisation.id)
     require_not_merged(person.id)
@@ -101,7 +105,7 @@ def grant(
         starts_at=now,
         granted_by_id=actor.id,
     )
-    with signals.around(signals.ROLES_CHANGING, organisation.id, now=now):
+    with signals.around(() if quiet else signals.ROLES_CHANGING, organisation.id, now=now):
         if before:
             close(before, actor=actor, now=now)
         db.session.add(row)
@@ -221,11 +225,12 @@ def affiliate(
     *,
     role: AffiliationRole,
     title: str = "",
+    quiet: bool = False,
     actor: Actor,
     now: datetime,
 ) -> Affiliation:
     """Give somebody a role in an organisation; another role that they had there ends."""
-    row = grant(person, organisation, role=role, title=title, actor=actor, now=now)
+    row = grant(person, organisation, role=role, title=title, quiet=quiet, actor=actor, now=now)
     audit.record(
         MemberAction.AFFILIATED,
         row,
