@@ -43,6 +43,10 @@ MOST_AT_ONCE = 500
 CHANGED = Sentence(
     N_("The company changed its figures since you opened this page. Read them once more.")
 )
+START_STAYS = Sentence(
+    N_("The figures of its start would count as 0. If it closed later, end its part in the cohort,"
+       " and enter this on a later request. If it was closed then already, empty the figures.")
+)  # fmt: skip
 WHAT = Sentence(N_("Write what you want to know."))
 
 
@@ -93,6 +97,10 @@ def enter(
     """Save figures that staff learned elsewhere, with their source."""
     lock(request)
     require_version(request, submission.version, theirs=current_values(request))
+    closes = submission.fate is CompanyFate.CLOSED and request.fate is not CompanyFate.CLOSED
+    has_figures = any(each.hundredths for each in submission.figures)
+    if closes and has_figures and request.moment is FigureMoment.START:
+        raise Mistake("fate", START_STAYS)
     with db.session.no_autoflush:  # the check constraint holds only once all is set
         FIGURES.make("enter", request, actor=actor, now=now)
         was_over = request.fate in OVER

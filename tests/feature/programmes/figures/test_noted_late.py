@@ -4,7 +4,9 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from portal.models import FigureMoment, MilestoneState
+from portal.core import clock
+from portal.models import CompanyFate, FigureMoment, MilestoneState
+from tests.feature.programmes.figures.request_steps import record
 from tests.feature.programmes.report_data import made
 from tests.feature.programmes.test_funder_reports import numbers
 
@@ -62,3 +64,26 @@ def test_what_was_handed_in_is_judged_after_its_company_has_left(
     browser.fill(page, answers, id=handed_in.id)
     assert handed_in.state == state
     browser.send("programmes.drop_milestone", {"reason": "Gone."}, id=planned.id, expect=409)
+
+
+def test_a_later_closure_does_not_wipe_the_figures_of_the_start(
+    browser, team, figure_request, link
+):
+    browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
+    browser.sign_in(team)
+    closed, at = {"fate": "closed", "source_note": "By phone"}, {"id": figure_request.id}
+    page = browser.fill("programmes.enter_figures", closed, expect=422, **at)
+    assert "The figures of its start would count as 0." in page.text
+    browser.fill("programmes.enter_figures", closed | {"figure_employees": ""}, **at)
+
+
+def test_a_company_that_the_register_calls_gone_was_in_business_at_its_start(
+    browser, session, team, company, figure_request, later, run_jobs
+):
+    later(2026, 8, 31)
+    run_jobs()
+    session.add(record(company, clock.now(), deleted_on=date(2026, 8, 20)))
+    browser.sign_in(team, now=clock.now())
+    learned = {"figure_employees": "3", "source_note": "Its application"}
+    browser.fill("programmes.enter_figures", learned, id=figure_request.id)
+    assert figure_request.fate is CompanyFate.TRADING
