@@ -113,8 +113,13 @@ def people_or_representatives(
     organisation_id: UUID, concerned: ColumnElement[bool], *, now: datetime
 ) -> Sequence[Person]:
     """Return who is `concerned`; where letters reach none of them, who binds the organisation."""
-    people = people_to_notify(organisation_id, concerned & is_reachable(), now=now)
-    return people or people_who_bind(organisation_id, now=now)
+    return (
+        people_to_notify(organisation_id, concerned & is_reachable(), now=now)
+        or people_to_notify(
+            organisation_id, Affiliation.role.in_(BINDING) & is_reachable(), now=now
+        )
+        or people_who_bind(organisation_id, now=now)
+    )
 
 
 def is_affiliated(person_id: UUID, organisation_id: UUID, *, now: datetime) -> bool:

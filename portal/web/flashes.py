@@ -24,3 +24,12 @@ def flash_read_by(readers: Sequence[Person | str], text: str) -> None:
         flash(text, "good")
     else:
         flash(_("Saved. Our letters reach nobody at the company, so tell it yourself."), "warning")
+
+
+def warn_of_unreached(names: Sequence[str]) -> None:
+    """Name those who get no letter although the others do."""
+    if names:
+        text = _(
+            "Our letters to %(names)s come back, so tell them yourself.", names=", ".join(names)
+        )
+        flash(text, "warning")

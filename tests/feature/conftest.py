@@ -7,8 +7,10 @@ from flask import Flask
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from portal.core import clock
 from portal.extensions import db
-from portal.models import Cluster
+from portal.models import Cluster, EmailAddress
+from portal.models.members.addresses import Delivery
 from tests.support.demo_portal import DemoPortal, load
 from tests.support.registers import Answers, registers
 
@@ -40,3 +42,15 @@ def demo_app(demo_portal: DemoPortal) -> Iterator[Flask]:
     with demo_portal.database.app.app_context():
         yield demo_portal.database.app
         db.session.rollback()
+
+
+@pytest.fixture
+def bounce(session):
+    """Let the letters to somebody come back."""
+
+    def mark(person):
+        address = session.scalars(select(EmailAddress).filter_by(person_id=person.id)).one()
+        address.delivery, address.unreachable_since = Delivery.UNREACHABLE, clock.now()
+        session.commit()
+
+    return mark

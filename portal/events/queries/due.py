@@ -14,6 +14,7 @@ from portal.models import (
     Delegate,
     DelegateHistory,
     DelegateState,
+    EmailAddress,
     Event,
     EventState,
     Person,
@@ -24,6 +25,7 @@ from portal.models import (
     StaffRole,
     ticket_quota,
 )
+from portal.models.members.addresses import Delivery, is_reachable
 from portal.models.members.people import is_notified
 from portal.platform.auth.roles import in_force
 
@@ -35,6 +37,8 @@ START_RULE = "event-starts"
 EXPECTANT = (DelegateState.CONFIRMED, DelegateState.WAITLISTED, DelegateState.REQUESTED)
 #: Who was reminded of an end of registration so short a time ago is not reminded of a later one.
 LATELY = 2 * CLOSING_SOON
+#: More delegates whose letters come back than one event has.
+MOST_NAMED = 30
 
 
 def overdue_offers(*, now: datetime) -> Sequence[UUID]:
@@ -142,6 +146,15 @@ def delegates_to_notify(event: Event, change: str, rule: str, *, most: int) -> S
         .limit(most)
     )
     return db.session.scalars(query).all()
+
+
+def names_not_reached(*which: ColumnElement[bool]) -> Sequence[str]:
+    """Return the names of those among some delegates whose letters are known to come back."""
+    dead = select(EmailAddress.address).where(EmailAddress.delivery == Delivery.UNREACHABLE)
+    query = select(Delegate.name).where(
+        *which, Delegate.email.in_(dead), ~Delegate.person.has(is_reachable())
+    )
+    return db.session.scalars(query.order_by(Delegate.name).limit(MOST_NAMED)).all()
 
 
 def coordinators_to_notify(event: Event, change: str, rule: str, *, most: int) -> Sequence[Person]:

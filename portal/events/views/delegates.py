@@ -29,6 +29,7 @@ from portal.events.presentation.waiting_list import delegate_status, describe_st
 from portal.events.queries import delegates as queries
 from portal.events.queries import events, tickets
 from portal.events.queries.delegates import DelegateFilter
+from portal.events.queries.due import names_not_reached
 from portal.events.queries.waiting_list import ahead_of
 from portal.events.service import delegates as service
 from portal.events.service import messages, waiting_list
@@ -41,6 +42,7 @@ from portal.platform.language import localized_text
 from portal.platform.paging import PageOfRows
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.exports import PhoneNumber, download
+from portal.web.flashes import warn_of_unreached
 from portal.web.forms.form import Form
 
 TOO_MANY = Sentence(
@@ -222,9 +224,10 @@ def reject(delegate: Delegate, form: ReasonForm) -> ResponseReturnValue:
 def offer(delegate: Delegate) -> ResponseReturnValue:
     """Offer a free place to whoever is next."""
     waiting_list.offer_place(delegate, actor=current_actor(), now=request_time())
-    return redirect_with_message(
-        delegate.id, _("The place is offered, and they are told until when it is held.")
-    )
+    unreached = names_not_reached(Delegate.id == delegate.id)
+    warn_of_unreached(unreached)
+    told = _("The place is offered, and they are told until when it is held.")
+    return redirect_with_message(delegate.id, _("Saved.") if unreached else told)
 
 
 @bp.route("/delegates/<uuid:id>/cancel", methods=["GET", "POST"])

@@ -15,7 +15,7 @@ from portal.events.forms.events import (
     NewEventForm,
 )
 from portal.events.presentation.structured_data import event_data
-from portal.events.queries import delegates
+from portal.events.queries import delegates, due
 from portal.events.queries import events as queries
 from portal.events.queries.eligibility import obstacles
 from portal.events.queries.tickets import Availability, tickets_of
@@ -35,6 +35,7 @@ from portal.web.access import (
     sees,
     signed_in,
 )
+from portal.web.flashes import warn_of_unreached
 
 
 @bp.get("")
@@ -204,6 +205,7 @@ def move_event(event: Event, form: MoveForm) -> ResponseReturnValue:
         arguments["by_language"] = form.reason_by_language()
         service.move_event(event, form.move(), reason=reason, **arguments)
         flash(_("The event is moved, and everybody who is registered is told."), "good")
+        warn_of_unreached(due.names_not_reached(due.is_concerned(event, "moved")))
         return to_event(event)
     may = event.state is EventState.PUBLISHED and not rules.over(event, now=request_time())
     return form.page("events/manage/move.html", event=event, may=may)
@@ -222,6 +224,7 @@ def cancel_event(event: Event, form: CancelForm) -> ResponseReturnValue:
             now=request_time(),
         )
         flash(_("The event is cancelled, and everybody who is registered is told."), "good")
+        warn_of_unreached(due.names_not_reached(due.is_concerned(event, "cancelled")))
         return to_event(event)
     may = EVENT.offers("cancel", event, actor=current_actor())
     closed = rules.over(event, now=request_time())

@@ -55,6 +55,7 @@ from portal.models import (
     Person,
     ResultRow,
 )
+from portal.models.members.addresses import is_reachable
 from portal.models.members.people import is_notified
 from portal.platform.organisations import (
     people_or_representatives,
@@ -271,8 +272,8 @@ def people_who_answer(request: HelpRequest, *, now: datetime) -> Sequence[Person
     works = select(InitiativePerson.person_id).where(
         *may_answer(request.item.initiative_id, request.organisation_id)
     )
-    query = select(Person).where(Person.id.in_(works), *is_notified()).order_by(Person.id)
-    return db.session.scalars(query.limit(50)).all() or programme_team(
+    query = select(Person).where(Person.id.in_(works), *is_notified(), is_reachable())
+    return db.session.scalars(query.order_by(Person.id).limit(50)).all() or programme_team(
         outside=request.organisation_id, now=now
     )
 
@@ -289,8 +290,8 @@ def people_who_lead(initiative: Initiative, *, now: datetime) -> Sequence[Person
         InitiativePerson.ended_at.is_(None),
         InitiativePerson.role == InitiativeRole.LEAD,
     )
-    query = select(Person).where(Person.id.in_(leads), *is_notified()).order_by(Person.id)
-    return db.session.scalars(query.limit(50)).all() or programme_team(now=now)
+    query = select(Person).where(Person.id.in_(leads), *is_notified(), is_reachable())
+    return db.session.scalars(query.order_by(Person.id).limit(50)).all() or programme_team(now=now)
 
 
 def people_who_work_on(request: HelpRequest, *, now: datetime) -> Sequence[Person]:
@@ -393,6 +394,7 @@ def select_requests_to_handle(actor: Actor, *, today: date, now: datetime) -> An
         *may_answer(CatalogueItem.initiative_id, HelpRequest.organisation_id),
         Person.id == InitiativePerson.person_id,
         *is_notified(),
+        is_reachable(),
     )
     return query.where(waits, or_(mine, ~manned, late, blocked))
 

@@ -130,8 +130,13 @@ def answer(help_request: HelpRequest, form: AnswerForm) -> ResponseReturnValue:
         service.decline(help_request, text, actor=actor, now=now)
     else:
         service.question(help_request, text, actor=actor, now=now)
-    flash(_("They have your answer."), "good")
+    flash_told(help_request, _("They have your answer."))
     return back_to(help_request)
+
+
+def flash_told(help_request: HelpRequest, text: str) -> None:
+    """Say that those who asked are told, or that our letters reach none of them."""
+    flash_read_by(queries.people_who_asked(help_request, now=request_time()), text)
 
 
 @bp.route("/requests/<uuid:id>/call-off", methods=["GET", "POST"])
@@ -144,9 +149,7 @@ def call_off(help_request: HelpRequest, form: CallOffForm) -> ResponseReturnValu
         return form.page("initiatives/call_off.html", help_request=help_request)
     reason = form.reason.data or ""
     service.call_off(help_request, reason, actor=current_actor(), now=request_time())
-    flash_read_by(
-        queries.people_who_asked(help_request, now=request_time()), _("They are told why.")
-    )
+    flash_told(help_request, _("They are told why."))
     return back_to(help_request)
 
 

@@ -35,7 +35,10 @@ from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.locks import lock
 from portal.platform.mail import Letter
-from portal.platform.organisations import people_to_notify, people_who_bind
+from portal.platform.organisations import (
+    people_or_representatives,
+    people_to_notify,
+)
 from portal.platform.reminders import was_reminded
 from portal.platform.repeats import is_repeat
 from portal.programmes.audit_actions import FigureAction
@@ -147,12 +150,10 @@ def people_to_ask(request: FigureRequest, *, now: datetime) -> Sequence[Person]:
     """
     place = request.participation
     application = place.application if place else request.application
-    first = [place and place.responsible_id, application and application.lead_id]
-    for id in filter(None, first):
-        is_reached = (Person.id == id) & is_reachable()
-        if people := people_to_notify(request.organisation_id, is_reached, now=now):
-            return people
-    return people_who_bind(request.organisation_id, now=now)
+    is_responsible = (Person.id == (place and place.responsible_id)) & is_reachable()
+    is_lead = Person.id == (application and application.lead_id)
+    responsible = people_to_notify(request.organisation_id, is_responsible, now=now)
+    return responsible or people_or_representatives(request.organisation_id, is_lead, now=now)
 
 
 def write_to_company(request: FigureRequest, letter: Write, *, now: datetime) -> None:

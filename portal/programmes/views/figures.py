@@ -10,6 +10,7 @@ from portal.core.errors import Missing
 from portal.core.wording import N_, Sentence
 from portal.models import FigureRequest, FigureRequestState
 from portal.platform import audit
+from portal.platform.mail import is_unreachable
 from portal.programmes import policy
 from portal.programmes.forms.figures import (
     EnterFiguresForm,
@@ -127,14 +128,20 @@ def move_figures(moved: queries.RequestMove) -> ResponseReturnValue:
     return redirect(url_for(".figure_request", id=moved.request.id))
 
 
+def readers_of(figure_request: FigureRequest) -> list[str]:
+    """Return the addresses of a request's contact and of the colleague who was to take over."""
+    contact, colleagues = figure_request.contact, figure_request.contact_email.split()
+    return list(dict.fromkeys(([contact.email] if contact else []) + colleagues[-1:]))
+
+
 @bp.post("/manage/figure-requests/<uuid:id>/send-again")
 @allows(policy.checks_figures, on=queries.figure_request, form=KeyedButton)
 def send_figures_letter(figure_request: FigureRequest, form: KeyedButton) -> ResponseReturnValue:
     """Send a company its link once more."""
     key, actor = form.key.data, current_actor()
     figure_requests.send_again(figure_request, key=key, actor=actor, now=request_time())
-    if figure_request.contact:
-        flash(_("We have sent the link to %(address)s.", address=figure_request.contact.email))
+    if readers := [each for each in readers_of(figure_request) if not is_unreachable(each)]:
+        flash(_("We have sent the link to %(address)s.", address=", ".join(readers)))
     else:
         flash(_("Nobody could be written to."), "warning")
     return redirect(url_for(".figure_request", id=figure_request.id))
@@ -164,9 +171,7 @@ def ask_back(figure_request: FigureRequest, form: QuestionForm) -> ResponseRetur
         return form.page(page, figure_request=figure_request, closed=closed)
     question = form.question.data or ""
     service.ask_back(figure_request, question, actor=current_actor(), now=request_time())
-    contact = figure_request.contact
-    readers = [contact] if contact else figure_request.contact_email.split()
-    flash_read_by(readers, _("The company has got your question."))
+    flash_read_by(readers_of(figure_request), _("The company has got your question."))
     return redirect(url_for(".figure_request", id=figure_request.id))
 
 

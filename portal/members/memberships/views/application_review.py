@@ -21,7 +21,7 @@ from portal.members.memberships.queries import applications as applications_quer
 from portal.members.memberships.queries.application_queue import ApplicationFilter
 from portal.members.memberships.rules.applications import first_period
 from portal.members.memberships.service import application_review
-from portal.members.memberships.service.application_steps import is_overdue
+from portal.members.memberships.service.application_steps import applicant_recipients, is_overdue
 from portal.members.memberships.workflow import JOINING
 from portal.models import JoiningState, MembershipApplication, ResultRow
 from portal.platform import audit
@@ -29,6 +29,7 @@ from portal.platform.cluster import today
 from portal.platform.language import localized_text
 from portal.web import exports
 from portal.web.access import allows, current_actor, request_time, signed_in
+from portal.web.flashes import flash_read_by
 from portal.web.forms.form import Form
 
 
@@ -141,7 +142,10 @@ def ask_joining(row: MembershipApplication, form: AskForm) -> ResponseReturnValu
             "members/applications/ask.html", row=row, promise=prices.promise(), closed=closed
         )
     application_review.ask(row, form.question.data or "", actor=current_actor(), now=request_time())
-    flash(_("The question is sent. Until there is an answer, it is their turn."))
+    flash_read_by(
+        applicant_recipients(row),
+        _("The question is sent. Until there is an answer, it is their turn."),
+    )
     return redirect_to_application(row)
 
 
@@ -160,7 +164,7 @@ def defer_joining(row: MembershipApplication, form: DeferForm) -> ResponseReturn
         actor=current_actor(),
         now=request_time(),
     )
-    flash(_("It is put off, and the applicants know why."))
+    flash_read_by(applicant_recipients(row), _("It is put off, and the applicants know why."))
     return redirect_to_application(row)
 
 
@@ -219,5 +223,5 @@ def decline_joining(row: MembershipApplication, form: DeclineForm) -> ResponseRe
         actor=current_actor(),
         now=request_time(),
     )
-    flash(_("It is declined, and the applicants know why."))
+    flash_read_by(applicant_recipients(row), _("It is declined, and the applicants know why."))
     return redirect_to_application(row)

@@ -20,6 +20,7 @@ from portal.members.memberships.views.own_membership import redirect_to_membersh
 from portal.models import Exclusion, ExclusionState, Membership
 from portal.platform import cluster
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
+from portal.web.flashes import flash_written_to
 from portal.web.forms.form import Form
 
 
@@ -116,7 +117,8 @@ def decide_exclusion(row: Exclusion, form: Form) -> ResponseReturnValue:
     """Exclude a member as somebody else proposed."""
     before = row.proposed_by
     if exclusions_service.decide(row, actor=current_actor(), now=request_time()):
-        flash(_("The member is excluded, and its representatives get an e-mail."))
+        text = _("The member is excluded, and its representatives get an e-mail.")
+        flash_written_to(row.membership.organisation_id, text)
     else:
         flash(first_approval_message(before))
     return redirect(url_for(".exclusions_list"))

@@ -16,6 +16,7 @@ from portal.members.memberships.workflow import TIER_REQUEST
 from portal.models import TierRequest, TierRequestState
 from portal.platform import audit, cluster
 from portal.web.access import allows, current_actor, request_time, signed_in
+from portal.web.flashes import flash_written_to
 
 
 def queue() -> ResponseReturnValue:
@@ -40,7 +41,8 @@ def tier_request(row: TierRequest, form: AgreeForm) -> ResponseReturnValue:
     day = form.from_on.data if "from_on" in form else None
     before = row.first_approved_by
     if tier_requests_service.grant(row, day, actor=current_actor(), now=request_time()):
-        flash(_("Agreed. The membership is changed, and its people get an e-mail."))
+        text = _("Agreed. The membership is changed, and its people get an e-mail.")
+        flash_written_to(row.membership.organisation_id, text)
     else:
         flash(first_approval_message(before))
     return queue()

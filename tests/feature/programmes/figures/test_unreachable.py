@@ -1,23 +1,11 @@
 """Where letters to the responsible person come back, the company's representatives hear."""
 
-import pytest
 from sqlalchemy import select
 
 from portal.core import clock
-from portal.models import EmailAddress
-from portal.models.members.addresses import Delivery
+from portal.models import FigureRequest
 from tests.factories.base import days
 from tests.feature.programmes.records import mails
-
-
-@pytest.fixture
-def bounce(session):
-    def mark(person):
-        address = session.scalars(select(EmailAddress).filter_by(person_id=person.id)).one()
-        address.delivery, address.unreachable_since = Delivery.UNREACHABLE, clock.now()
-        session.commit()
-
-    return mark
 
 
 def test_figures_and_milestones_go_to_who_can_be_reached(
@@ -40,3 +28,17 @@ def test_staff_read_that_the_only_reader_is_not_reached(
     browser.sign_in(team, now=clock.now())
     browser.send("mentors.end_mentoring", id=mentoring.id)
     assert "Our letters reach nobody at the company" in browser.get("site.desk").text
+
+
+def test_a_representative_who_is_not_reached_is_not_the_contact(
+    browser, session, make, team, company, place, founder, bounce, run_jobs
+):
+    ola = make.colleague(company, "representative", name="Øystein Berg")
+    bounce(founder)
+    run_jobs()
+    asked = session.scalars(select(FigureRequest)).one()
+    assert asked.contact == ola
+    bounce(ola)
+    browser.sign_in(team, now=clock.now())
+    browser.send("programmes.send_figures_letter", id=asked.id)
+    assert "Nobody could be written to." in browser.get("site.desk").text

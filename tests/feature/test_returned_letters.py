@@ -1,0 +1,44 @@
+"""Staff do not read that somebody is told whose letters are known to come back."""
+
+import pytest
+
+from tests.factories.base import days
+
+
+@pytest.fixture
+def anna(make, bounce):
+    person = make.Person(name="Anna Vik")
+    bounce(person)
+    return person
+
+
+def test_delegates_who_hear_nothing_of_their_event_are_named(browser, make, anna):
+    event = make.Event(
+        starts_at=days(90), registration_opens_at=days(-9), registration_closes_at=days(-1)
+    )
+    ticket = make.ticket(event, 2)
+    make.delegate(ticket)
+    waits = make.delegate(ticket, "waitlisted", person=anna, name=anna.name, email=anna.email)
+    browser.sign_in(make.staff("events"))
+    browser.send("events.offer", id=waits.id)
+    assert "Our letters to Anna Vik come back" in browser.get("site.desk").text
+    browser.fill("events.cancel_event", {"reason": "Storm."}, slug=event.slug)
+    assert "Our letters to Anna Vik come back" in browser.get("site.desk").text
+
+
+def test_a_question_to_an_applicant_who_is_not_reached_is_not_called_sent(browser, make, anna):
+    company = make.Affiliation(person=anna, role="administrator").organisation
+    applied = make.MembershipApplication(
+        organisation=company, applicant=anna, tier=make.MembershipTier(), sent=True
+    )
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.ask_joining", {"question": "Who are you?"}, id=applied.id)
+    assert "so tell it yourself" in browser.get("site.desk").text
+
+
+def test_help_goes_to_the_office_where_the_only_lead_is_not_reached(browser, make, anna):
+    lead = make.InitiativePerson(person=anna, role="lead")
+    item = make.CatalogueItem(initiative=lead.initiative)
+    asked = make.HelpRequest(item=item, due_on=days(3).date())
+    browser.sign_in(make.staff("programmes"))
+    assert asked.organisation.display_name in browser.get("site.desk").text
