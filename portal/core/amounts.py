@@ -5,6 +5,10 @@ from decimal import Decimal
 
 #: The spaces and marks that people and spreadsheets put between figures, and Word’s dashes.
 GAPS = str.maketrans("\u2212\u2013\u2014", "---", " \t\u00a0\u202f\u2009'’")
+#: A gap between figures that sets no thousands apart: “1 30” is two numbers.
+TWO_NUMBERS = re.compile(
+    r"[0-9](?:\t\s*[0-9]|[ \u00a0\u202f\u2009]+(?=[0-9])(?![0-9]{3}(?![0-9])))"
+)
 PLAIN = re.compile(r"-?[0-9]{1,15}(?:\.([0-9]{1,6}))?")
 #: Thousands behind one separator, and perhaps decimals behind the other: 1,200,000.50.
 GROUPED = re.compile(r"-?[1-9][0-9]{0,2}([.,])[0-9]{3}(?:\1[0-9]{3})*(?:(?!\1)[.,][0-9]+)?")
@@ -30,6 +34,8 @@ def read_number(text: str, *, decimals: int = 6) -> str | None:
     None is for what is no number, and for what may be two: 1,200 is more than a thousand here and
     little more than one there. With fewer than three decimals it can only be the first.
     """
+    if TWO_NUMBERS.search(text):
+        return None
     typed = text.translate(GAPS)
     readings = {typed.replace(",", ".")}
     if grouped := GROUPED.fullmatch(typed):
@@ -44,7 +50,7 @@ def read_amount(text: str) -> str | None:
     1,2 mill. is 1200000; 1,200 mill. may be two amounts, and is none.
     """
     match = AMOUNT.fullmatch(text.translate(GAPS))
-    if match is None:
+    if match is None or TWO_NUMBERS.search(text):
         return None
     scale = match["before"] or match["behind"]
     if not scale:

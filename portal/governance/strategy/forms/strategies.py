@@ -198,8 +198,7 @@ class ActionForm(AimForm):
         """Return what is counted, with the “%” that was typed behind a figure."""
         text = self[f"measure_{language}"].data or ""
         typed_percent = self.start.percent or self.target.percent
-        names_percent = any(word in text.lower() for word in ("%", "percent", "prosent"))
-        return f"{text} (%)" if text and typed_percent and not names_percent else text
+        return f"{text} (%)" if text and typed_percent and not names_percent(text) else text
 
     def terms(self) -> ActionTerms:
         """Return the submitted values."""
@@ -249,6 +248,11 @@ class EditActionForm(Edited, ActionForm):
         return form
 
 
+def names_percent(measure: str) -> bool:
+    """Tell whether what an action counts is said to be a share."""
+    return any(word in measure.lower() for word in ("%", "percent", "per cent", "prosent"))
+
+
 class OwnerForm(Form):
     """Who answers for an action from now on."""
 
@@ -280,12 +284,14 @@ class UpdateForm(Form):
     )
     key = NewKey()
     measured = False
+    measure = ""
 
     @classmethod
     def about(cls, action: StrategyAction) -> Self:
         """Begin with today; without a figure only words are asked."""
         form = cls(read_on=rules.local_day(now=request_time()))
         form.measured = action.target is not None
+        form.measure = str(localized_text(action, "measure"))
         if not form.measured:
             del form.value
         return form
@@ -296,7 +302,10 @@ class UpdateForm(Form):
             raise ValidationError(_("This day has not come yet."))
 
     def validate_value(self, field: Hundredths) -> None:
-        """Require the figure."""
+        """Require the figure, and not how much of the way it is."""
+        if field.percent and self.measure and not names_percent(self.measure):
+            message = _("Write the figure itself, without “%%”: %(measure)s.", measure=self.measure)
+            raise ValidationError(message)
         if field.data is None and not field.errors:
             raise ValidationError(_("Write the figure of that day."))
 

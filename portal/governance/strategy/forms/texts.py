@@ -1,5 +1,6 @@
 """What the forms of the strategy and of consultations share."""
 
+import re
 from collections.abc import Sequence
 from decimal import Decimal
 from typing import Any
@@ -24,6 +25,8 @@ TEXT = MaxLength(20_000)
 MARKS = _("Lines and lists stay as you paste them. **Bold** and [links](https://…) work.")
 #: Who reads the strategy, or what came in.
 READERS = (GovernanceAudience.MEMBERS, GovernanceAudience.EVERYBODY)
+#: More than a thousand in English, but not in Norwegian and not as a share.
+THREE_DECIMALS = re.compile(r"-?[0-9]{1,3},[0-9]{3}")
 
 
 class TextsForm(Form):
@@ -64,6 +67,8 @@ class Hundredths(DisplayValue, Trimmed):
         self.data = None
         if not text:
             return
+        if THREE_DECIMALS.fullmatch(text) and (self.percent or language.current() == "nb"):
+            raise ValueError(_("Write at most two decimals."))
         plain = read_number(text, decimals=2)
         if plain is None:
             raise ValueError(_("Write a number, such as 12 or 4.5."))
