@@ -1,5 +1,6 @@
 """The input of the reviewer assignment: reviewers, needs and ties."""
 
+import re
 from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -288,9 +289,15 @@ def alike_ties(stage: CallStage, tie_names: Mapping[UUID, Sequence[str]]) -> Seq
 
 
 def is_alike(name: str, other: str) -> bool:
-    """Tell whether one name begins with the other, unless that is too short to say much."""
+    """Tell whether one name begins with the other or has its words, unless that is too short.
+
+    What a reader names may be a line of a list, or a phrase: “Chair of Alfa AS”.
+    """
     short, long = sorted((organisation_key(name), organisation_key(other)), key=len)
-    return short == long or (len(short) >= SHORTEST_PREFIX and long.startswith(short))
+    is_within = re.search(rf"(?<!\w){re.escape(short)}(?!\w)", long) is not None
+    return short == long or (
+        len(short) >= SHORTEST_PREFIX and (long.startswith(short) or is_within)
+    )
 
 
 def tie_between(reviewer: Reviewer, application: Application) -> DetectedTie | None:
