@@ -94,7 +94,7 @@ class Ballot(Row):
     def visible_to(cls, actor: Actor | None) -> Select[Ballot]:
         """Select what this visitor may see: the office all, members what is no draft any more.
 
-        Who had a vote reads on once their membership ended, and so does who stood for election.
+        Who had a vote reads on once their membership ended, and so do candidates and deputies.
         """
         if actor is None:
             return select(cls).where(false())
@@ -106,7 +106,8 @@ class Ballot(Row):
             own = BallotEntitlement.organisation_id.in_(actor.organisation_ids)
             voted = select(BallotEntitlement.ballot_id).where(own)
             stood = select(BallotOption.ballot_id).where(BallotOption.person_id == actor.id)
-            begun &= cls.id.in_(voted) | cls.id.in_(stood)
+            named = select(BallotDeputy.ballot_id).where(BallotDeputy.person_id == actor.id)
+            begun &= cls.id.in_(voted) | cls.id.in_(stood) | cls.id.in_(named)
         return select(cls).where(or_(begun, cls.body_id.in_(led)))
 
 

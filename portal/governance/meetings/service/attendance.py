@@ -97,7 +97,7 @@ def save_attendance(
     MEETING.make("hold", meeting, actor=actor, now=now)
     if of_members(meeting):
         save_member_presence(meeting, members or {})
-        meeting.electorate = meeting.electorate or count_electorate(meeting)
+        meeting.electorate = count_electorate(meeting)  # a member may have renewed at the door
     align_attendance(meeting, now=now)
     for place in queries.places(meeting, that_day=True, now=now):
         if place.seat.id in presence_by_seat:

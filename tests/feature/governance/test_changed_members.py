@@ -1,0 +1,39 @@
+"""Meetings and votes follow a membership that ends or comes back meanwhile."""
+
+from sqlalchemy import select
+
+from portal.governance.votes import jobs
+from portal.models import BallotDeputy, EndReason, Membership
+from tests.factories.base import days
+
+
+def membership_of(session, member):
+    return session.scalars(select(Membership).filter_by(organisation_id=member.id)).one()
+
+
+def test_a_member_that_renews_at_the_door_counts_among_all(browser, session, make):
+    assembly = make.Body(kind="assembly")
+    meeting = make.BodyMeeting(body=assembly, starts_at=days(-2), called_at=days(-30))
+    make.voting_member()
+    back = membership_of(session, make.voting_member())
+    browser.sign_in(make.staff("membership"))
+    for ends_on, reason, members in ((days(-5).date(), EndReason.RESIGNED, 1), (None, None, 2)):
+        back.ends_on, back.end_reason = ends_on, reason
+        browser.fill("governance.meeting_attendance", id=meeting.id)
+        assert meeting.electorate == members
+
+
+def test_a_deputy_whose_own_company_left_can_vote_as_the_letter_says(app, browser, session, make):
+    member, deputy = make.voting_member(), make.colleague(make.Organisation())
+    ballot = make.ballot()
+    named_by_id = make.colleague(member).id
+    session.add(
+        BallotDeputy(ballot=ballot, organisation=member, person=deputy, named_by_id=named_by_id)
+    )
+    session.commit()
+    with app.app_context():
+        jobs.open_and_close()
+    browser.sign_in(deputy)
+    chosen = {"chosen": ballot.options[0].id}
+    browser.fill("governance.cast_vote", chosen, id=ballot.id, slug=member.slug)
+    assert browser.response.status_code == 302
