@@ -37,6 +37,7 @@ DEEPEST = 2 * MOST_LEVELS + 4
 LEVELS = {"blockquote", "bullet_list", "ordered_list"}
 #: What people type and Markdown would make something else of, or leave out.
 NOT_MEANT = ("image", "code", "lheading", "reference")
+ADDRESS_BEGINS = re.compile(r"://|www\.")
 ADDRESS_GOES_ON = re.compile(r"_[-_/]{0,9}[^\W_]")
 #: So far before an underscore the beginning of an address is looked for.
 LONGEST_ADDRESS = 500
@@ -117,7 +118,7 @@ def keep_underscores_in_addresses(state: "StateInline", silent: bool) -> bool:
     if not ADDRESS_GOES_ON.match(state.src, state.pos):
         return False
     line = state.src[max(state.pos - LONGEST_ADDRESS, 0) : state.pos].rpartition("\n")[2]
-    if "://" not in line.rpartition(" ")[2]:
+    if not ADDRESS_BEGINS.search(line.rpartition(" ")[2]):
         return False
     if not silent:
         state.pending += "_"

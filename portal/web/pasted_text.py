@@ -4,11 +4,13 @@ import re
 from collections.abc import Iterator, Sequence
 
 #: Bullets of Word, slides and telephones; those that are letters or dashes have a tab after them.
-BULLET = re.compile(r"\A([ \t]*)(?:([•▪●‣■])[ \t]*|([◦○])[ \t]*|·[ \t]+|[-–*§]\t+|(o)\t+)(?=\S)")
+BULLET = re.compile(
+    r"\A([ \t]*)(?:([•▪●‣■\uf0b7])[ \t]*|([◦○])[ \t]*|·[ \t]+|[-–*§]\t+|(o)\t+)(?=\S)"
+)
 NUMBERED = re.compile(r"\A([ \t]*)([0-9]{1,9})([.)])(?=[ \t])")
-ITEM = re.compile(r"\A[ \t]*(?:[-*+]|[0-9]{1,9}[.)])[ \t]")
-#: More than a number, or a number that is added: no quotation, and no list.
-SIGN = re.compile(r"\A([ \t]*)([>+])(?=[ \t]*[0-9])")
+ITEM = re.compile(r"\A[ \t]*(?:[-*]|[0-9]{1,9}[.)])[ \t]")
+#: More than a number is no quotation, and a plus says more than a bullet.
+SIGN = re.compile(r"\A([ \t]*)(>(?=[ \t]*[0-9])|\+(?=[ \t]))")
 CODE = "```"
 
 
@@ -41,7 +43,7 @@ def as_item(line: str) -> str:
 
 
 def without_marks(line: str) -> str:
-    """Keep a number at the beginning of a line or an item from becoming a list or a quotation."""
+    """Keep a number or sign that begins a line or an item from becoming a list or a quotation."""
     return SIGN.sub(r"\1\\\2", NUMBERED.sub(r"\1\2\\\3", line))
 
 

@@ -105,8 +105,10 @@ def can_be_planned(session: MentorSession) -> bool:
     return session.planned_at is None and place is not None and place.is_present
 
 
-#: What people put before a point. A minus that touches its number is none, nor is “17.” of a day.
-MARKS = re.compile(r"\A(?:[\s•*]|[-–](?![0-9])|[0-9]{1,2}\)|[0-9]{1,2}\.(?= +[A-ZÆØÅ]))+")
+#: What people and Word put before a point. “-10 %”, “17. May” and “1. kvartal” begin with none.
+MARKS = re.compile(
+    r"\A(?:[\s•*·▪◦\uf0b7]|[-–](?![0-9])|[0-9]{1,2}\)|(?:[0-9]{1,2}\.|[a-z][.)]?)\t)+"
+)
 
 
 def agreed_points(text: str) -> Sequence[str]:

@@ -63,8 +63,8 @@ def test_what_a_company_looks_for_counts_more_than_its_trade():
 
 
 def test_the_marks_before_a_point_are_no_part_of_it():
-    assert agreed_points("1. Call\n2) write\n-10 % churn\n17. mai") == [
-        "Call", "write", "-10 % churn", "17. mai",
+    assert agreed_points("1.\tCall\n2) write\n-10 % churn\n- 17. May") == [
+        "Call", "write", "-10 % churn", "17. May",
     ]  # fmt: skip
     assert agreed_points("- Call ten shops\n\n • Write a list \n*") == [
         "Call ten shops", "Write a list",

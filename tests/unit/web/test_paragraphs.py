@@ -38,7 +38,7 @@ def test_bold_and_italics_stay_also_in_each_other():
         ("17. mai: Smith & <Sons>", "17. mai: Smith & <Sons>"),
         ("- >50 employees\n- 17. mai", "– >50 employees\n– 17. mai"),
         ("1. 15. mars: opens\n2. 1. juni: closes", "1. 15. mars: opens\n2. 1. juni: closes"),
-        ("+ 200 000 in grants", "+ 200 000 in grants"),
+        ("+ Good food\n+ 20 guests", "+ Good food\n+ 20 guests"),
         ("_See https://fair.example/a-_bc_-d_", "See https://fair.example/a-_bc_-d"),
         ("```\n**as typed**\n```", "**as typed**"),
     ],
