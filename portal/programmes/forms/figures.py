@@ -18,7 +18,6 @@ from portal.platform import throttle
 from portal.platform.language import localized_text, translate, translate_sentence
 from portal.programmes.presentation.figures import write_figure, write_number, write_source
 from portal.programmes.queries.figure_sheets import FigureSheet, SheetEntry
-from portal.programmes.queries.register_lookups import has_later_request
 from portal.programmes.rules.answers import NOT_A_NUMBER, NOT_AN_AMOUNT
 from portal.programmes.rules.figure_times import OVER
 from portal.programmes.rules.figure_values import guess_meant, is_counted_whole, read_figure
@@ -151,8 +150,7 @@ class FiguresForm(Form):
             for each in sheet.entries
         }
         values = {name_of(each): first_value(each, repeat=repeat) for each in sheet.entries}
-        is_closed = sheet.closing and not has_later_request(sheet.request)  # else it closed later
-        fate = sheet.request.fate or (CompanyFate.CLOSED if is_closed else None)
+        fate = sheet.request.fate or (CompanyFate.CLOSED if sheet.is_closed else None)
         form: Self = type(cls.__name__, (cls,), {"sheet": sheet, **fields})(
             data=values | {"fate": fate if fate in cls.company_states() else CompanyFate.TRADING}
         )

@@ -12,6 +12,7 @@ from portal.extensions import db
 from portal.models import (
     Actor,
     Cohort,
+    CompanyRecord,
     Figure,
     FigureMoment,
     FigureRequest,
@@ -25,6 +26,7 @@ from portal.models.programmes.cohorts import first_day_in_cohort
 from portal.programmes.queries.figure_requests import figure_request, request_by_link
 from portal.programmes.queries.portfolio_scope import is_second_place
 from portal.programmes.queries.register_figures import record_to_use, register_figures
+from portal.programmes.queries.register_lookups import has_later_request
 from portal.programmes.rules.figure_times import ANSWER_WITHIN, is_same_time
 from portal.programmes.rules.register_figures import RegisterFigure, closure_figure
 
@@ -70,12 +72,14 @@ class SheetEntry:
 class FigureSheet:
     """A request for figures with all that its form shows.
 
-    `closing` is that the register says that the company is bankrupt or gone.
+    `closing` is that the register says that the company is bankrupt or gone; `is_closed`, that this
+    is proposed as the answer.
     """
 
     request: FigureRequest
     entries: Sequence[SheetEntry]
     closing: RegisterFigure | None
+    is_closed: bool = False
 
     @property
     def organisation_id(self) -> UUID:
@@ -104,6 +108,7 @@ def make_sheet(request: FigureRequest) -> FigureSheet:
     history = reported_values(request)
     record = record_to_use(request.organisation)
     from_registers = register_figures(request.organisation, record, as_of=request.as_of)
+    closing = closure_figure(record)
     return FigureSheet(
         request,
         [
@@ -120,8 +125,15 @@ def make_sheet(request: FigureRequest) -> FigureSheet:
             )
             for figure in request.figures
         ],
-        closure_figure(record),
+        closing,
+        is_closed=closing is not None and not closed_later(request, record),
     )
+
+
+def closed_later(request: FigureRequest, record: CompanyRecord | None) -> bool:
+    """Tell whether a company that is gone was in business at the time that a request asks about."""
+    deleted_on = record.deleted_on if record and request.moment is FigureMoment.START else None
+    return bool(deleted_on and deleted_on > request.as_of) or has_later_request(request)
 
 
 def find_since(request: Any, figure: Figure, before: Any) -> date | None:

@@ -44,8 +44,8 @@ CHANGED = Sentence(
     N_("The company changed its figures since you opened this page. Read them once more.")
 )
 START_STAYS = Sentence(
-    N_("The figures of its start would count as 0. If it closed later, end its part in the cohort,"
-       " and enter this on a later request. If it was closed then already, empty the figures.")
+    N_("The figures of its start would count as 0. If it closed later, choose “In business” here,"
+       " and enter the closure on a later request. Else empty the figures.")
 )  # fmt: skip
 WHAT = Sentence(N_("Write what you want to know."))
 
@@ -97,9 +97,12 @@ def enter(
     """Save figures that staff learned elsewhere, with their source."""
     lock(request)
     require_version(request, submission.version, theirs=current_values(request))
-    closes = submission.fate is CompanyFate.CLOSED and request.fate is not CompanyFate.CLOSED
     has_figures = any(each.hundredths for each in submission.figures)
-    if closes and has_figures and request.moment is FigureMoment.START:
+    if (
+        has_figures
+        and request.moment is FigureMoment.START
+        and submission.fate is CompanyFate.CLOSED
+    ):
         raise Mistake("fate", START_STAYS)
     with db.session.no_autoflush:  # the check constraint holds only once all is set
         FIGURES.make("enter", request, actor=actor, now=now)

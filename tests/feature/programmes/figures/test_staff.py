@@ -188,7 +188,7 @@ def test_what_staff_learn_elsewhere_has_its_source(browser, session, figure_requ
     assert (figure_request.state, figure_request.fate) == (STATES.ACCEPTED, CompanyFate.of(fate))
     page = browser.get("programmes.figure_request", id=figure_request.id)
     assert page.find("dt", string="Where we know it from").find_next("dd").text == "By telephone"
-    more = learned | {"figure_employees": "2"}
+    more = learned | {"fate": "trading" if fate == "closed" else fate, "figure_employees": "2"}
     browser.fill("programmes.enter_figures", more, id=figure_request.id)
     assert told(session) == [("employees", 1, 200, "staff")]
     assert "By telephone" in browser.get("programmes.figure_request", id=figure_request.id).text
