@@ -94,7 +94,8 @@ class Ballot(Row):
     def visible_to(cls, actor: Actor | None) -> Select[Ballot]:
         """Select what this visitor may see: the office all, members what is no draft any more.
 
-        Who had a vote reads on once their membership ended, and so do candidates and deputies.
+        Who had a vote reads on once their membership ended, and so does who stood for election.
+        A deputy reads until the vote closes.
         """
         if actor is None:
             return select(cls).where(false())
@@ -107,7 +108,8 @@ class Ballot(Row):
             voted = select(BallotEntitlement.ballot_id).where(own)
             stood = select(BallotOption.ballot_id).where(BallotOption.person_id == actor.id)
             named = select(BallotDeputy.ballot_id).where(BallotDeputy.person_id == actor.id)
-            begun &= cls.id.in_(voted) | cls.id.in_(stood) | cls.id.in_(named)
+            to_cast = cls.state.in_((BallotState.SCHEDULED, BallotState.OPEN)) & cls.id.in_(named)
+            begun &= cls.id.in_(voted) | cls.id.in_(stood) | to_cast
         return select(cls).where(or_(begun, cls.body_id.in_(led)))
 
 

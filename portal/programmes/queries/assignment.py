@@ -1,6 +1,5 @@
 """The input of the reviewer assignment: reviewers, needs and ties."""
 
-import re
 from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -289,12 +288,13 @@ def alike_ties(stage: CallStage, tie_names: Mapping[UUID, Sequence[str]]) -> Seq
 
 
 def is_alike(name: str, other: str) -> bool:
-    """Tell whether one name begins with the other or has its words, unless that is too short.
+    """Tell whether one name begins with the other, unless that is too short to say much.
 
-    What a reader names may be a line of a list, or a phrase: “Chair of Alfa AS”.
+    The first may also be a phrase, or a line of a list, with the other in it: “Chair of Alfa AS”.
     """
-    short, long = sorted((organisation_key(name), organisation_key(other)), key=len)
-    is_within = re.search(rf"(?<!\w){re.escape(short)}(?!\w)", long) is not None
+    named, key = organisation_key(name), organisation_key(other)
+    short, long = sorted((named, key), key=len)
+    is_within = f" {key} " in f" {named.replace(',', ' ')} "
     return short == long or (
         len(short) >= SHORTEST_PREFIX and (long.startswith(short) or is_within)
     )

@@ -3,7 +3,7 @@
 from sqlalchemy import select
 
 from portal.governance.votes import jobs
-from portal.models import BallotDeputy, EndReason, Membership
+from portal.models import BallotDeputy, BallotState, EndReason, Membership
 from tests.factories.base import days
 
 
@@ -11,13 +11,14 @@ def membership_of(session, member):
     return session.scalars(select(Membership).filter_by(organisation_id=member.id)).one()
 
 
-def test_a_member_that_renews_at_the_door_counts_among_all(browser, session, make):
+def test_a_member_that_renews_at_the_door_counts_among_all_for_good(browser, session, make):
     assembly = make.Body(kind="assembly")
     meeting = make.BodyMeeting(body=assembly, starts_at=days(-2), called_at=days(-30))
     make.voting_member()
     back = membership_of(session, make.voting_member())
     browser.sign_in(make.staff("membership"))
-    for ends_on, reason, members in ((days(-5).date(), EndReason.RESIGNED, 1), (None, None, 2)):
+    gone = days(-5).date(), EndReason.RESIGNED
+    for ends_on, reason, members in ((*gone, 1), (None, None, 2), (*gone, 2)):
         back.ends_on, back.end_reason = ends_on, reason
         browser.fill("governance.meeting_attendance", id=meeting.id)
         assert meeting.electorate == members
@@ -36,4 +37,5 @@ def test_a_deputy_whose_own_company_left_can_vote_as_the_letter_says(app, browse
     browser.sign_in(deputy)
     chosen = {"chosen": ballot.options[0].id}
     browser.fill("governance.cast_vote", chosen, id=ballot.id, slug=member.slug)
-    assert browser.response.status_code == 302
+    ballot.state = BallotState.CLOSED
+    browser.get("governance.ballot", id=ballot.id, expect=404)

@@ -12,5 +12,6 @@ def test_a_name_is_found_in_a_line_of_a_list_or_a_phrase(named):
     assert is_alike(named, "Alfa AS")
 
 
-def test_a_part_of_a_word_is_no_name():
-    assert not is_alike("Lucerne og Alfalfa", "Alfa AS")
+@pytest.mark.parametrize(("named", "applicant"), [("Sjøkraft", "Kraft"), ("Marine", "Nord Marine")])
+def test_a_part_of_a_name_is_no_name(named, applicant):
+    assert not is_alike(named, applicant)

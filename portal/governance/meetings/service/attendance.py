@@ -97,7 +97,8 @@ def save_attendance(
     MEETING.make("hold", meeting, actor=actor, now=now)
     if of_members(meeting):
         save_member_presence(meeting, members or {})
-        meeting.electorate = count_electorate(meeting)  # a member may have renewed at the door
+        # A member may have renewed at the door; two that were merged since still count as two.
+        meeting.electorate = max(meeting.electorate or 0, count_electorate(meeting))
     align_attendance(meeting, now=now)
     for place in queries.places(meeting, that_day=True, now=now):
         if place.seat.id in presence_by_seat:
