@@ -304,7 +304,9 @@ class UpdateForm(Form):
     def validate_value(self, field: Hundredths) -> None:
         """Require the figure, and not how much of the way it is."""
         if field.percent and self.measure and not names_percent(self.measure):
-            message = _("Write the figure itself, without “%%”: %(measure)s.", measure=self.measure)
+            message = gettext(
+                "Write the figure itself, without “%%”: %(measure)s.", measure=self.measure
+            )
             raise ValidationError(message)
         if field.data is None and not field.errors:
             raise ValidationError(_("Write the figure of that day."))
