@@ -1,7 +1,9 @@
 """Staff do not read that somebody is told whose letters are known to come back."""
 
 import pytest
+from sqlalchemy import select
 
+from portal.models import Exclusion
 from tests.factories.base import days
 
 
@@ -42,3 +44,19 @@ def test_help_goes_to_the_office_where_the_only_lead_is_not_reached(browser, mak
     asked = make.HelpRequest(item=item, due_on=days(3).date())
     browser.sign_in(make.staff("programmes"))
     assert asked.organisation.display_name in browser.get("site.desk").text
+
+
+@pytest.mark.parametrize("is_reached", [True, False])
+def test_an_exclusion_says_whether_the_member_hears_of_it(
+    browser, session, make, bounce, is_reached
+):
+    member = make.voting_member()
+    representative = make.colleague(member)
+    if not is_reached:
+        bounce(representative)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.exclude", {"reason": "Broke the statutes."}, slug=member.slug)
+    browser.sign_in(make.staff("membership"))
+    browser.send("members.decide_exclusion", id=session.scalar(select(Exclusion.id)))
+    said = "its representatives get an e-mail" if is_reached else "so tell it yourself"
+    assert said in browser.get("site.desk").text

@@ -154,7 +154,7 @@ def exclude(tone, per):
     per.follow("Exclusions")
     per.follow("Havbris")
     per.confirm("Exclude the member")
-    per.sees("The member is excluded, and its representatives get an e-mail.")
+    per.sees("Saved. Our letters reach nobody at the company, so tell it yourself.")
 
 
 def take_up_again(tone):

@@ -8,7 +8,6 @@ from sqlalchemy import select
 
 from portal.core import clock
 from portal.models import Ballot, BodyKind, Resolution
-from tests.factories.members import today
 
 OFFICE, SECOND = "tone@cluster.example", "per@cluster.example"
 ADA, BO = "ada@strime.example", "bo@strime.example"
@@ -59,7 +58,7 @@ def announce(tone):
     tone.follow("Prepare a vote")
     tone.fill("Title in English", "Higher fee")
     tone.fill("The whole text in English", "The fee rises by **four** per cent.")
-    tone.fill("Record day", today().isoformat())
+    tone.fill("Record day", begins.date().isoformat())
     tone.fill("Opens", f"{begins:%Y-%m-%dT%H:%M}")
     tone.fill("Closes", f"{begins - timedelta(days=1):%Y-%m-%dT%H:%M}")
     tone.press("Save the draft")

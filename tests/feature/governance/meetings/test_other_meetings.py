@@ -55,8 +55,9 @@ def test_a_day_that_is_put_right_changes_nothing_of_who_was_at_another_meeting(
         body=board, state="held", starts_at=days(-9), called_at=None, called_elsewhere="By phone."
     )
     browser.sign_in(kari)
-    browser.fill("governance.edit_meeting", facts(days(-8)), id=entered.id)
-    assert entered.starts_at.date() == days(-8).date()
+    right = days(-8).replace(hour=12, minute=0, second=0, microsecond=0)
+    browser.fill("governance.edit_meeting", facts(right), id=entered.id)
+    assert entered.starts_at == right
     assert session.scalars(select(MeetingAttendance.id)).all() == [elsewhere]
 
 
