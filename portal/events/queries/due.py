@@ -150,9 +150,9 @@ def delegates_to_notify(event: Event, change: str, rule: str, *, most: int) -> S
 
 def names_not_reached(*which: ColumnElement[bool]) -> Sequence[str]:
     """Return the names of those among some delegates whose letters are known to come back."""
-    dead = select(EmailAddress.address).where(EmailAddress.delivery == Delivery.UNREACHABLE)
+    bounced = select(EmailAddress.address).where(EmailAddress.delivery == Delivery.UNREACHABLE)
     query = select(Delegate.name).where(
-        *which, Delegate.email.in_(dead), ~Delegate.person.has(is_reachable())
+        *which, Delegate.email.in_(bounced), ~Delegate.person.has(is_reachable())
     )
     return db.session.scalars(query.order_by(Delegate.name).limit(MOST_NAMED)).all()
 

@@ -49,8 +49,8 @@ def hand_on_seat(seat: BodySeat, form: NextTermForm) -> ResponseReturnValue:
     flash_new(following)
     if reason := service.why_inactive(following, now=now):
         flash(translate_sentence(reason), "wait")
-    has_left = seat.person_id == actor.id != following.person.id and not policy.office(actor)
-    return redirect(url_for(".bodies") if has_left else back)
+    has_left = seat.person_id == actor.id and following.person.id != actor.id
+    return redirect(url_for(".bodies") if has_left and not policy.office(actor) else back)
 
 
 def flash_new(seat: BodySeat) -> None:
