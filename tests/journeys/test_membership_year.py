@@ -58,6 +58,7 @@ def firms(make, kinds, year, credentials):
             membership=membership, tier=kinds["Silver"], from_on=first, to_on=after
         )
         made[name] = firm
+    make.colleague(made["Havbris"], "representative")
     make.colleague(made["Kystfilm"], "representative", name="Ida Berg", email=OWN, **credentials)
     make.staff("membership", name="Tone Vik", email=STAFF, **credentials)
     make.staff("membership", name="Per Dahl", email=SECOND, **credentials)
@@ -154,7 +155,7 @@ def exclude(tone, per):
     per.follow("Exclusions")
     per.follow("Havbris")
     per.confirm("Exclude the member")
-    per.sees("Saved. Our letters reach nobody at the company, so tell it yourself.")
+    per.sees("The member is excluded, and its representatives get an e-mail.")
 
 
 def take_up_again(tone):

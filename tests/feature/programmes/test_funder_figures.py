@@ -144,3 +144,14 @@ def test_an_applicant_who_was_turned_down_is_none_of_the_companies_that_a_figure
     report = made(app, browser, session, programme)
     [row] = [row for row in workbook_of(browser, report)["Numbers"] if row[1] == figure.name_en]
     assert row[2:] == [6, 15, None, "3 of 3 companies"]
+
+
+def test_an_average_is_rounded_as_in_the_portfolio(
+    app, browser, session, programme, places, figure, tell
+):
+    figure.unit = "percent"
+    for place, share in zip(places, (20, 30, 42), strict=False):
+        tell(place, 2, 10)
+        tell(place, 11, share)
+    report = made(app, browser, session, programme)
+    assert "30.67" in browser.get("programmes.funder_report", id=report.id).text

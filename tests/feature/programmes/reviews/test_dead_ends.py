@@ -88,3 +88,12 @@ def test_an_applicant_is_asked_for_a_time_while_it_has_none_and_one_is_free(
     talk.application = with_time
     session.add(InterviewTime(stage=read.stage, starts_at=days(4), minutes=30, place="A"))
     assert not is_asked(with_time)
+
+
+def test_scores_on_either_side_of_the_line_do_not_look_the_same(browser, team, read):
+    read("Alfa", 75.0, 70.0)
+    read("Beta", 75.0, 68.75)
+    browser.sign_in(team)
+    page = browser.get("programmes.stage", id=read.stage.id)
+    assert [each.text for each in page.select("td a strong")] == ["72.5", "71.88"]
+    assert "Beta (71.88)" in browser.get("programmes.decide_together", id=read.stage.id).text
