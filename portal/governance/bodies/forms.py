@@ -1,14 +1,14 @@
 """What is asked about bodies and their seats."""
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from datetime import date
 from typing import Any, Self
 from uuid import UUID
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, HiddenField, SelectField
+from wtforms import BooleanField, Field, HiddenField, SelectField, ValidationError
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, NumberRange, Optional
 
@@ -121,6 +121,13 @@ class BodyForm(Form):
         ],
     )
 
+    def validate_joining(self, field: Field) -> None:
+        """Refuse a body that members may join but cannot find."""
+        takes_members = field.data is not BodyJoining.APPOINTED
+        is_hidden = self.audience.data is GovernanceAudience.BODY
+        if takes_members and is_hidden and self.kind.data is not BodyKind.ASSEMBLY:
+            raise ValidationError(_("Members can join only what they can read about."))
+
     def terms(self) -> BodyTerms:
         """Return the submitted terms."""
         texts = ("name_en", "name_nb", "mandate_en", "mandate_nb")
@@ -128,8 +135,8 @@ class BodyForm(Form):
                   "notice_days", "quorum_percent")  # fmt: skip
         terms: dict[str, Any] = {name: self[name].data or "" for name in texts}
         terms |= {name: self[name].data for name in others}
-        if self.kind.data is BodyKind.ASSEMBLY:
-            terms["size"] = None  # every member sits in it
+        if self.kind.data is BodyKind.ASSEMBLY:  # every member sits in it, without a seat
+            terms |= {"size": None, "joining": BodyJoining.APPOINTED, "rivals": False}
         return BodyTerms(**terms)
 
 
@@ -242,7 +249,11 @@ class AppointForm(SuccessorForm):
         coerce=WordField(SeatRole),
         default=SeatRole.MEMBER,
     )
-    votes = BooleanField(_("Has a vote"), default=True)
+    votes = BooleanField(
+        _("Has a vote"),
+        description=_("An observer has none, nor has an observer’s deputy."),
+        default=True,
+    )
     organisation = OrganisationField(
         _("For which organisation?"),
         optional=True,
@@ -250,8 +261,11 @@ class AppointForm(SuccessorForm):
                       " Leave it empty for a seat in person."),
     )  # fmt: skip
     deputy_of_id = SelectField(
-        _("Deputy of"), coerce=lambda value: UUID(str(value)) if value else None
+        _("Deputy of"),
+        description=_("A deputy comes and votes only when that person cannot."),
+        coerce=lambda value: UUID(str(value)) if value else None,
     )
+    without_vote: Collection[UUID] = ()
 
     @classmethod
     def about(cls, *subjects: Any) -> Self:
@@ -264,16 +278,25 @@ class AppointForm(SuccessorForm):
         form = cls(data=defaults)
         seats = [s for s in queries.open_seats(body, now=request_time()) if s.deputy_of_id is None]
         form.deputy_of_id.choices = [SelectChoice("", _("Nobody")), *principal_choices(seats)]
+        form.without_vote = {seat.id for seat in seats if not seat.votes}
         if body.kind is BodyKind.ASSEMBLY:
             form.role.choices = choices(OF_ASSEMBLY)
         return form
 
+    def validate_deputy_of_id(self, field: Field) -> None:
+        """Refuse to make a mere stand-in of a deputy chair, who has a seat of their own."""
+        if field.data and self.role.data is SeatRole.VICE_CHAIR:
+            raise ValidationError(_("A deputy chair has a seat of their own. Choose “Nobody”."))
+
     def terms(self) -> SeatTerms:
         """Return what they are, for whom, and for how long."""
+        observes = (
+            self.role.data is SeatRole.OBSERVER or self.deputy_of_id.data in self.without_vote
+        )
         organisation = self.organisation.found
         return SeatTerms(
             role=self.role.data,
-            votes=bool(self.votes.data),
+            votes=bool(self.votes.data) and not observes,
             organisation_id=organisation.id if organisation else None,
             deputy_of_id=self.deputy_of_id.data,
             days=self.days(),

@@ -15,7 +15,7 @@ ASKED = N_("You get this because you asked for a seat in “%(body)s”.")
 LEADS = N_("You get this because you lead “%(body)s”.")
 SPEAKS = N_("You get this because you may act for %(organisation)s.")
 OPEN = Sentence(N_("Open the page"))
-NAME = Sentence(N_("Name a successor"))
+OPEN_DESK = Sentence(N_("Open your desk"))
 SAID = "%(said)s"
 
 
@@ -131,14 +131,15 @@ def successor_wanted(seat: BodySeat, reader: Person) -> Letter:
         "%(name)s sat in “%(body)s” for %(organisation)s, and does not belong to it any more."
     )
     names = seat.body.kind in policy.GROUPS
-    next_one = N_("The seat waits for somebody else of yours.")
+    next_one = N_("The seat waits for somebody else of yours. Name a successor from your desk.")
     if not names:
         next_one = N_("Our office sees to a successor. Tell us if you would like to suggest one.")
     return Letter(
         **mail.to(reader),
         subject=Sentence(N_("A seat of %(organisation)s in “%(body)s” is empty"), about),
         paragraphs=(Sentence(departure_text, about), Sentence(next_one)),
-        button=(NAME, mail.link(f"/boards/seats/{seat.id}/hand-on")) if names else None,
+        # The seat's own page closes to them once a colleague has named somebody.
+        button=(OPEN_DESK, mail.link("/desk")) if names else None,
         why=Sentence(SPEAKS, about),
     )
 

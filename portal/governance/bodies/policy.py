@@ -37,7 +37,8 @@ def writes(actor: Actor, body: Body) -> bool:
 
 def asks(actor: Actor, body: Body) -> bool:
     """People of members who have no seat in a body that takes them."""
-    joins = body.joining is not BodyJoining.APPOINTED and body.dissolved_on is None
+    takes_members = body.joining is not BodyJoining.APPOINTED and body.kind is not BodyKind.ASSEMBLY
+    joins = takes_members and body.dissolved_on is None
     return joins and actor.verified and bool(actor.standings) and body.id not in actor.body_ids
 
 

@@ -132,7 +132,9 @@ def count_quorum(
     there = {
         seat.deputy_of_id or seat.id
         for seat in seats
-        if presence.get(seat.id) is Presence.PRESENT and seat.person_id not in without
+        if seat.votes
+        and presence.get(seat.id) is Presence.PRESENT
+        and seat.person_id not in without
     }
     seat_ids = {seat.id for seat in seats}
     votes = {

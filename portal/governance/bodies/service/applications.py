@@ -116,7 +116,7 @@ def ask(
     actor: Actor,
     now: datetime,
 ) -> SeatRequest:
-    """Leave a request with those who lead a body."""
+    """Leave a request with those who lead a group. In other bodies the office answers."""
     if reason := why_not_again(body, actor=actor, now=now):
         raise Refused(reason)
     request = SeatRequest(
@@ -125,9 +125,8 @@ def ask(
     )  # fmt: skip
     db.session.add(request)
     db.session.flush()
-    mail.queue(
-        *(mails.seat_request_letter(request, each) for each in queries.leaders(body, now=now))
-    )
+    leaders = queries.leaders(body, now=now) if body.kind in policy.GROUPS else ()
+    mail.queue(*(mails.seat_request_letter(request, each) for each in leaders))
     record(BodyAction.ASKED, request, actor=actor, now=now)
     return request
 

@@ -4,7 +4,7 @@ from dataclasses import asdict, dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import Update, or_, select, update
+from sqlalchemy import Update, exists, or_, select, update
 from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, NotAllowed, Refused
@@ -45,6 +45,10 @@ OVER = Sentence(N_("This one was dissolved."))
 CANCEL_FIRST = N_(
     "“%(title)s” is still to come. Cancel it first, so that everybody who was asked hears of it."
 )
+OTHER_READERS = Sentence(
+    N_("It has meetings or votes already, and the assembly has other readers than the other kinds."
+       " Make a new one instead.")
+)  # fmt: skip
 ONE_ASSEMBLY = N_("There is a members’ assembly already: %(name)s.")
 
 
@@ -97,6 +101,15 @@ def require_one_assembly(terms: BodyTerms, *, but: Body | None = None) -> None:
             raise Mistake("kind", Sentence(ONE_ASSEMBLY, {"name": Bilingual.of(other, "name")}))
 
 
+def require_same_readers(body: Body, kind: BodyKind) -> None:
+    """Refuse to turn a body that has met or resolved into the assembly, or the other way round."""
+    if (kind is BodyKind.ASSEMBLY) == (body.kind is BodyKind.ASSEMBLY):
+        return
+    records = (BodyMeeting, WrittenProcedure, Ballot)
+    if db.session.scalar(select(or_(*(exists().where(r.body_id == body.id) for r in records)))):
+        raise Mistake("kind", OTHER_READERS)
+
+
 def edit_body(
     body: Body,
     terms: BodyTerms,
@@ -115,6 +128,7 @@ def edit_body(
     require_present(body)
     require_version(body, version, theirs={name: getattr(body, name) for name in asdict(terms)})
     require_one_assembly(terms, but=body)
+    require_same_readers(body, terms.kind)
     seats = queries.open_seats(body, now=now)
     occupied = len([seat for seat in seats if seat.starts_at <= now and rules.takes_room(seat)])
     if terms.size is not None and terms.size < occupied:

@@ -87,9 +87,10 @@ def strike_out_seat(seat: BodySeat) -> ResponseReturnValue:
 @allows(policy.holds, on=seats.seat, form=RulesForm)
 def accept_rules(seat: BodySeat, form: RulesForm) -> ResponseReturnValue:
     """Read the rules on competition and accept them."""
-    if not form.accepted:
-        return form.page("governance/bodies/rules.html", seat=seat)
     now = request_time()
+    if not form.accepted:
+        closed = service.why_nothing_to_accept(seat, now=now)
+        return form.page("governance/bodies/rules.html", seat=seat, closed=closed)
     service.accept_rules(seat, form.shown.version, actor=current_actor(), now=now)
     if reason := service.why_inactive(seat, now=now):
         flash(_("Thank you for accepting the rules.") + " " + translate_sentence(reason), "wait")

@@ -252,8 +252,9 @@ def test_an_organisation_names_a_successor_from_the_letter_where_it_may(
         assert "Our office sees to a successor." in letter.text
         assert "/boards/" not in letter.text
         return
-    assert browser.address("governance.hand_on_seat", id=seat.id) in letter.text
+    assert browser.address("site.desk") in letter.text
     browser.sign_in(head)
+    assert browser.get("site.desk").select(f"a[href$='{seat.id}/hand-on']")
     page = browser.get("governance.hand_on_seat", id=seat.id)
     for link in page.select("main a[href^='/']"):
         browser.open("GET", link["href"])

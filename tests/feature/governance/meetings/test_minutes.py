@@ -9,6 +9,7 @@ from portal.core import clock
 from portal.governance.meetings import documents
 from portal.models import (
     AgendaItem,
+    BodyKind,
     BodyMeetingState,
     BodySeat,
     MeetingAttendance,
@@ -409,9 +410,9 @@ def test_a_quorum_that_was_entered_wrongly_is_corrected_until_minutes_are_sent(b
     assert "it takes 3 to" in browser.get("governance.meeting", id=sent.id).aside.text
 
 
-def test_sent_minutes_stay_those_of_a_board_that_becomes_the_assembly(browser, make, sent):
+def test_sent_minutes_stay_those_of_a_board_that_became_the_assembly(browser, make, sent):
     browser.sign_in(make.staff("membership"))
-    browser.fill("governance.edit_body", {"kind": "assembly"}, slug="styret")
+    sent.body.kind = BodyKind.ASSEMBLY  # the form refuses it, but it can be stored
     assert not browser.get("governance.minutes", id=sent.id).find("dt", string="Members")
 
 

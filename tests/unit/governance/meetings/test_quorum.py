@@ -49,6 +49,12 @@ def test_a_deputy_counts_for_a_seat_that_is_empty():
     assert count_quorum([*seats(2), deputy], {}, percent=50, without={9}).of == 2
 
 
+def test_a_deputy_without_a_vote_does_not_count():
+    deputy = Seat(id=9, person_id=9, votes=False, deputy_of_id=0)
+    quorum = count_quorum([*seats(3), deputy], dict.fromkeys((1, 9), Presence.PRESENT), percent=50)
+    assert (quorum.there, quorum.of) == (1, 3)
+
+
 def test_observers_do_not_count():
     watching = Seat(id=9, person_id=9, votes=False, deputy_of_id=None)
     quorum = count_quorum([*seats(2), watching], {9: Presence.PRESENT}, percent=50)
