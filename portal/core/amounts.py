@@ -18,6 +18,8 @@ AMOUNT = re.compile(
     r"(?P<behind>mill(?:ion(?:s|er)?)?\.?|mio\.?|tusen|thousand|[mt](?=nok|kr)|[mk]$)?(?:nok|kr(?:oner)?\.?)?",
     re.IGNORECASE,
 )
+#: A minus before the currency, as spreadsheets write it: -kr 1 200.
+MINUS_FIRST = re.compile(r"\A-([mt]?nok|kr\.?)", re.IGNORECASE)
 #: How people name the currency of an amount.
 CURRENCIES = {
     "NOK": re.compile(r"nok|kr", re.IGNORECASE),
@@ -49,7 +51,7 @@ def read_amount(text: str) -> str | None:
 
     1,2 mill. is 1200000; 1,200 mill. may be two amounts, and is none.
     """
-    match = AMOUNT.fullmatch(text.translate(GAPS))
+    match = AMOUNT.fullmatch(MINUS_FIRST.sub(r"\1-", text.translate(GAPS)))
     if match is None or TWO_NUMBERS.search(text):
         return None
     scale = match["before"] or match["behind"]

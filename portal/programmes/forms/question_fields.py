@@ -20,7 +20,7 @@ from portal.platform import language
 from portal.platform.language import localized_text
 from portal.programmes.rules import answer_values
 from portal.programmes.rules.answers import MOST_ROWS
-from portal.web.forms.fields import DisplayValue
+from portal.web.forms.fields import SIGNED_NUMBER, DisplayValue
 from portal.web.forms.uploads import UploadField
 
 #: From this many options on, a select replaces the radio buttons.
@@ -93,9 +93,7 @@ def write_number(question: Question, value: str) -> str:
 
 def number(question: Question, kwargs: dict[str, object]) -> NumberField:
     """Ask for a number."""
-    return NumberField(
-        question, **kwargs, render_kw={"inputmode": "decimal", "autocomplete": "off"}
-    )
+    return NumberField(question, **kwargs, render_kw=SIGNED_NUMBER)
 
 
 def day(_question: Question, kwargs: dict[str, object]) -> StringField:

@@ -161,11 +161,10 @@ def budget_line(id: UUID, *, actor: Actor) -> BudgetLine:
 
 
 def is_paid(line: BudgetLine, text: str, spent_on: date, *, amount: int) -> bool:
-    """Tell whether an identical expense is already entered on a line."""
-    statement = select(Expense.id).filter_by(
-        line_id=line.id, text=text, spent_on=spent_on, amount=amount
-    )
-    return db.session.scalar(statement.limit(1)) is not None
+    """Tell whether an identical expense is entered on a line, and not cancelled with a minus."""
+    same = select(func.sum(Expense.amount)).filter_by(line_id=line.id, text=text, spent_on=spent_on)
+    balance = db.session.scalar(same.where(Expense.amount.in_((amount, -amount))))
+    return (balance or 0) * amount > 0
 
 
 def expenses(line: BudgetLine) -> Sequence[Expense]:

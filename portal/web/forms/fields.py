@@ -23,6 +23,8 @@ Label = LazyString | str
 Validator = Callable[..., None]
 #: What a database calls a whole number ends here.
 TOO_MANY = 2**31
+#: The box of a number that may be below 0. It asks for no keypad: that of an iPhone has no minus.
+SIGNED_NUMBER = {"data-signed": True, "autocomplete": "off"}
 
 
 class DisplayValue(Field):  # type: ignore[misc]  # WTForms has no type hints

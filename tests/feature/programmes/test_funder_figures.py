@@ -5,9 +5,9 @@ from io import BytesIO
 
 import pytest
 from openpyxl import load_workbook
-from sqlalchemy import insert
+from sqlalchemy import insert, select
 
-from portal.models import requested_figure
+from portal.models import BudgetLine, requested_figure
 from tests.feature.programmes.report_data import at, made, make_year
 from tests.feature.programmes.test_funder_copies import workbook_of
 
@@ -155,3 +155,14 @@ def test_an_average_is_rounded_as_in_the_portfolio(
         tell(place, 11, share)
     report = made(app, browser, session, programme)
     assert "30.67" in browser.get("programmes.funder_report", id=report.id).text
+
+
+def test_a_payment_that_was_cancelled_with_a_minus_can_be_entered_again(browser, make, session):
+    browser.sign_in(make.staff("programmes"))
+    budget = {"title": "Mentors", "year": "2025", "amount": "100 000"}
+    browser.fill("programmes.budget", budget, id=make.Programme().id)
+    line = session.scalars(select(BudgetLine)).one()
+    for amount, status in (("40 000", 302), ("-kr 40 000", 302), ("40 000", 302), ("40 000", 422)):
+        paid = {"text": "Invoice 17", "spent_on": "2025-03-01", "amount": amount}
+        browser.fill("programmes.expenses", paid, id=line.id, expect=status)
+    assert "40,000 of" in browser.get("programmes.expenses", id=line.id).select_one(".lead").text

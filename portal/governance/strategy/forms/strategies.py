@@ -42,6 +42,7 @@ from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import localized_text
 from portal.web.forms.choices import as_optional_id, keep_choice
 from portal.web.forms.fields import (
+    SIGNED_NUMBER,
     DayField,
     MarkedText,
     MaxLength,
@@ -155,8 +156,8 @@ class ActionForm(AimForm):
         validators=[LINE],
     )  # fmt: skip
     measure_nb = Trimmed(_("What is counted, in Norwegian"), validators=[LINE])
-    start = Hundredths(_("Figure at the start"), render_kw={"inputmode": "decimal"})
-    target = Hundredths(_("Target"), render_kw={"inputmode": "decimal"})
+    start = Hundredths(_("Figure at the start"), render_kw=SIGNED_NUMBER)
+    target = Hundredths(_("Target"), render_kw=SIGNED_NUMBER)
     strategy: Strategy
 
     def offer(self) -> Self:
@@ -271,7 +272,7 @@ class OwnerForm(Form):
 class UpdateForm(Form):
     """How far an action is: a figure, its day, and a word about it."""
 
-    value = Hundredths(_("Now"), render_kw={"inputmode": "decimal", "autocomplete": "off"})
+    value = Hundredths(_("Now"), render_kw=SIGNED_NUMBER)
     read_on = DayField(
         _("On which day"),
         description=_("To put a figure right, tell that of the same day once more."),
