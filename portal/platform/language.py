@@ -75,14 +75,19 @@ def select_language() -> str:
     return read_preference() if has_request_context() else LANGUAGES[0]
 
 
+def chosen_language() -> str | None:
+    """Return the language that was chosen in this browser, if one was."""
+    chosen = request.cookies.get(COOKIE)
+    return chosen if chosen in LANGUAGES else None
+
+
 def read_preference() -> str:
     """Read the cookie, or the wishes of the browser; who has neither reads the cluster's first.
 
     The cluster is known when a page of ours was reached; what fails before speaks English.
     """
-    chosen = request.cookies.get(COOKIE)
-    if chosen in LANGUAGES:
-        return str(chosen)
+    if chosen := chosen_language():
+        return chosen
     from_header = requested_language(request.environ.get("HTTP_ACCEPT_LANGUAGE", ""))
     if from_header:
         return from_header

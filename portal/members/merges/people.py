@@ -53,6 +53,8 @@ def check(survivor: Person, duplicate: Person) -> None:
 
 def merge(survivor: Person, duplicate: Person, *, actor: Actor, now: datetime) -> None:
     """Merge the duplicate into the survivor. The caller checks rights."""
+    if survivor.last_signed_in_at is None and duplicate.last_signed_in_at:
+        survivor.language, survivor.zone = duplicate.language, duplicate.zone  # their own choice
     mail.queue(*mails.accounts_merged(survivor, duplicate, now=now))  # while each has its address
     roles.end_roles(survivor, duplicate, actor=actor, now=now)
     roles.lapse_requests(survivor, duplicate, actor=actor, now=now)

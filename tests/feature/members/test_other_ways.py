@@ -5,7 +5,9 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
+from portal.core import clock
 from portal.models import Affiliation, Person, PersonState, Succession, TierRequest
+from tests.feature.members.conftest import path_in
 from tests.feature.members.import_steps import csv, written
 from tests.feature.members.test_organisation_confirmation import FACTS
 
@@ -83,3 +85,23 @@ def test_a_past_year_is_no_answer_to_the_request_to_renew(browser, session, make
     start = {"tier": str(tier.id), "from_on": "2025-01-01", "to_on": "2025-12-31"}
     browser.fill("members.start_membership", start, slug=fjord.slug)
     assert session.scalar(select(TierRequest.state)) == "asked"
+
+
+@pytest.mark.parametrize(("is_new", "language"), [(True, "en"), (False, "nb")])
+def test_the_language_that_a_newcomer_chose_replaces_the_guess_of_staff(
+    browser, session, make, work, letters, is_new, language
+):
+    last_here = None if is_new else clock.now()
+    person = make.Person(language="nb", password_hash=None, last_signed_in_at=last_here)
+    browser.fill("members.forgotten", {"email": person.email})
+    work()
+    token = path_in(letters(person.email)[-1], "/reset/").split("/")[-1]
+    browser.open(
+        "POST",
+        "/language",
+        data={"language": "en"},
+        headers={"Sec-Fetch-Site": "same-origin"},
+        expect=302,
+    )
+    browser.fill("members.reset", {"password": "another tall spruce here"}, token=token)
+    assert letters(person.email)[-1].language == language

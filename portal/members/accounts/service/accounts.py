@@ -321,18 +321,26 @@ def send_reset(email: str, *, after: str = "", key: UUID, now: datetime) -> None
 
 
 def reset_password(
-    person: Person, password_hash: str, *, texts: Collection[UUID] | None = None, now: datetime
+    person: Person,
+    password_hash: str,
+    *,
+    texts: Collection[UUID] | None = None,
+    language: str | None = None,
+    now: datetime,
 ) -> None:
     """Replace a forgotten password, end every session, and know none of the browsers any more.
 
     The letter also proves the first address, unless it may have gone to another one. Whoever was
-    added by others accepts the texts that they are shown with their first password.
+    added by others accepts the texts that they are shown with their first password, and
+    the `language` that they chose replaces the guess of those others.
     """
     if texts is not None:
         require_current_texts(texts)
         accept_texts(person, now=now)
     is_new = person.password_hash is None and person.last_signed_in_at is None
     person.password_hash = password_hash
+    if is_new and language:
+        person.language = language
     if person.verified_at is None and not email_owners.has_others(person.id):
         person.verified_at = now
         consume_tokens(person.id, TokenPurpose.VERIFY, now=now)

@@ -31,6 +31,7 @@ from portal.members.accounts.views.sign_in import (
 from portal.members.blueprint import bp
 from portal.models import Actor, LoginSession, Person, SignInWay, TokenPurpose
 from portal.platform import demo
+from portal.platform.language import chosen_language
 from portal.web.access import (
     allows,
     current_actor,
@@ -186,7 +187,9 @@ def reset(person: Person, form: ResetForm) -> ResponseReturnValue:
         return form.page("members/reset.html", email=person.email)
     first = accounts.is_newcomer(person)
     texts = form.accepts.revision_ids if form.accepts else None
-    accounts.reset_password(person, form.password_hash, texts=texts, now=request_time())
+    accounts.reset_password(
+        person, form.password_hash, texts=texts, language=chosen_language(), now=request_time()
+    )
     if first and not find_actor_if_known() and demo.may_sign_in(person.email):
         visitor, way = current_visitor(person.id), SignInWay.PASSWORD
         return start_browser_session(
