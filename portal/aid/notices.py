@@ -6,6 +6,7 @@ from datetime import datetime
 from decimal import Decimal
 from typing import Any
 
+from portal.aid.mails import NOTHING_LEFT
 from portal.aid.queries.granted_terms import quoted_terms
 from portal.aid.queries.ledger import organisation_of, reversals
 from portal.aid.service.schemes import DE_MINIMIS
@@ -27,6 +28,7 @@ TELL_YEARS = N_(
     "You were given aid under %(basis)s. If you are asked what aid you had, tell of this grant"
     " for %(years)s years."
 )
+ALL_TAKEN_BACK = N_("You were given aid under %(basis)s, and we have taken it back.")
 SMALL = N_("It is de minimis aid, which is the law’s name for small aid.")
 #: An address that ends so lacks its town.
 POSTCODE = re.compile(r"\b[0-9]{4}\Z")
@@ -42,24 +44,28 @@ def write_notice(entry: AidEntry, *, now: datetime) -> bytes:
 def contents(entry: AidEntry) -> Mapping[str, object]:
     """Return what the notice says."""
     profile, organisation = cluster.profile(), organisation_of(entry)
-    terms = quoted_terms(entry)
     return {
         "sender": profile.name if profile else "",
         "recipient": [organisation.legal_name, organisation.number or "", address(organisation)],
         "date": language.day(entry.created_at),
-        "paragraphs": [
-            translate(
-                TELL_ONE_YEAR if terms.years == 1 else TELL_YEARS,
-                basis=localized_text(terms, "basis"), years=terms.years,
-            ),
-            *([translate(SMALL)] if entry.scheme.key == DE_MINIMIS else []),
-        ],
+        "paragraphs": what_to_tell(entry),
         "headings": [translate(N_("What")), translate(N_("Which"))],
         "facts": [
             [translate(label), text] for label, text in (*facts(entry), *taken_back(entry))
         ],
         "closing": [],
     }  # fmt: skip
+
+
+def what_to_tell(entry: AidEntry) -> list[str]:
+    """Return for how long a company tells others of a grant; of one that is taken back, never."""
+    terms, lines = quoted_terms(entry), reversals(entry)
+    basis = localized_text(terms, "basis")
+    if lines and entry.cents + sum(line.cents for line in lines) == 0:
+        return [translate(ALL_TAKEN_BACK, basis=basis), translate(NOTHING_LEFT)]
+    tell = TELL_ONE_YEAR if terms.years == 1 else TELL_YEARS
+    small = [translate(SMALL)] if entry.scheme.key == DE_MINIMIS else []
+    return [translate(tell, basis=basis, years=terms.years), *small]
 
 
 def address(organisation: Organisation) -> str:

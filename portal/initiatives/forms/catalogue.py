@@ -103,6 +103,11 @@ class ItemForm(Form):
         """Require a value where there is a legal basis for it."""
         if self.scheme.data and not field.data:
             raise ValidationError(_("Write what one is worth, or choose no legal basis."))
+        if field.data and field.data <= (self.price_ore.data or 0):
+            raise ValidationError(
+                _("That is no more than its price, so it is no aid. Leave this empty, and choose"
+                  " no legal basis.")
+            )  # fmt: skip
 
     def validate_scheme(self, field: Field) -> None:
         """Require a legal basis where there is a value."""

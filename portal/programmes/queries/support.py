@@ -64,7 +64,8 @@ class PlaceUse:
     """The hours with mentors, or the months at a desk, that came with a place, and their use.
 
     `lines` are those of the agreement that are aid, and `more` were granted later, each worth as
-    much as one of the first line. `used` is None where nobody has noted it.
+    much as one of the first line. `without_aid` are those that the company pays in full. `used` is
+    None where nobody has noted it.
     """
 
     participation: Participation
@@ -72,11 +73,12 @@ class PlaceUse:
     lines: Sequence[SupportLine]
     more: int
     used: int | None
+    without_aid: int = 0
 
     @property
     def allowance(self) -> int:
         """How many came with the place, with those granted later and not taken back."""
-        return sum(line.quantity for line in self.lines) + self.more
+        return sum(line.quantity for line in self.lines) + self.without_aid + self.more
 
     @property
     def beyond(self) -> int:
@@ -183,8 +185,8 @@ def unused_aid(participation_id: UUID, *, actor: Actor) -> UnusedAid:
     """Return what a company was given that is not in its cohort any more. Raises Missing."""
     place = participation(participation_id, actor=actor)
     present(place.left_on)
-    lines, entries = place_lines(place), entries_about(place)
-    uses = [use for kind in COUNTED if (use := use_of(place, kind, lines, entries=entries)).lines]
+    lines, agreed, entries = place_lines(place), agreed_lines(place), entries_about(place)
+    uses = [use for kind in COUNTED if (use := use_of(place, kind, agreed, entries=entries)).lines]
     used, grants = worth_of_use(place, lines, uses), []
     for entry, cents, amount in grants_about(place):
         share, key = share_of_days(place), (entry.scheme.key, part_of(entry))
@@ -234,7 +236,8 @@ def worth_of_use(
         if line.what not in counted:
             worth[line.scheme, None] += line.value * share_of_days(place)
     for use in counted.values():
-        *numbers, more = draw(use.used or 0, [*(line.quantity for line in use.lines), use.more])
+        quantities = [*(line.quantity for line in use.lines), use.without_aid, use.more]
+        *numbers, _paid, more = draw(use.used or 0, quantities)
         for line, number in zip(use.lines, numbers, strict=True):
             worth[line.scheme, None] += number * line.each
         worth[use.lines[0].scheme, use.kind.value] = more * use.lines[0].each
@@ -244,13 +247,13 @@ def worth_of_use(
 def place_hours(participation_id: UUID, *, actor: Actor) -> PlaceUse:
     """Return how many of the hours that a place brings were held. Raises Missing."""
     place = participation(participation_id, actor=actor)
-    return use_of(place, SupportKind.HOURS, place_lines(place), entries=entries_about(place))
+    return use_of(place, SupportKind.HOURS, agreed_lines(place), entries=entries_about(place))
 
 
 def place_desk(participation_id: UUID, *, actor: Actor) -> PlaceUse:
     """Return how many of the months at a desk that a place brings were used. Raises Missing."""
     place = participation(participation_id, actor=actor)
-    return use_of(place, SupportKind.DESK, place_lines(place), entries=entries_about(place))
+    return use_of(place, SupportKind.DESK, agreed_lines(place), entries=entries_about(place))
 
 
 def use_of(
@@ -261,11 +264,14 @@ def use_of(
     entries: Sequence[AidEntry],
 ) -> PlaceUse:
     """Put together what a place brings of a kind, what was granted beyond, and what was used."""
-    own = [line for line in lines if line.what is kind]
+    own = [line for line in lines if line.what is kind and line.value]
+    paid = sum(line.quantity for line in lines if line.what is kind and not line.value)
     later = sum(entry.amount for entry in entries if part_of(entry) == kind.value)
     more = round(later / own[0].each) if own else 0
     used = held_hours(place) if kind is SupportKind.HOURS else place.desk_months
-    return PlaceUse(participation=place, kind=kind, lines=own, more=more, used=used)
+    return PlaceUse(
+        participation=place, kind=kind, lines=own, more=more, used=used, without_aid=paid
+    )
 
 
 def part_of(entry: AidEntry) -> str | None:
@@ -291,8 +297,13 @@ def brings_desk(place: Participation) -> bool:
 
 def place_lines(place: Participation) -> Sequence[SupportLine]:
     """Return what a place brings that is aid."""
+    return [line for line in agreed_lines(place) if line.value]
+
+
+def agreed_lines(place: Participation) -> Sequence[SupportLine]:
+    """Return all that a place brings."""
     agreement = place.agreement or accepted_agreement(place)
-    return [line for line in support_lines(agreement.support) if line.value] if agreement else []
+    return support_lines(agreement.support) if agreement else []
 
 
 def accepted_agreement(place: Participation) -> Agreement | None:

@@ -5,6 +5,7 @@ from datetime import UTC, date, datetime
 import pytest
 from sqlalchemy import select
 
+from portal.aid.notices import contents
 from portal.aid.queries import ledger as queries
 from portal.aid.service import ledger, undertakings
 from portal.aid.service.ceilings import require_room
@@ -182,3 +183,13 @@ def test_after_a_merger_those_who_sign_now_hear_what_is_taken_back(
     signs, part = make.colleague(company), make.Organisation(merged_into_id=company.id)
     take_back(browser, make.AidEntry(organisation=part, kind=AidKind.GRANTED), "5 000")
     assert session.scalars(select(OutgoingMail.recipient)).all() == [signs.email]
+
+
+def test_the_notice_of_a_grant_that_is_all_taken_back_asks_nobody_to_tell_of_it(app, browser, make):
+    browser.sign_in(make.staff("programmes"))
+    grant = make.AidEntry(kind=AidKind.GRANTED, cents=3_000_00)
+    browser.fill("aid.take_back", {"reason": "The wrong company"}, id=grant.id)
+    with app.test_request_context():
+        said = " ".join(contents(db.session.get(AidEntry, grant.id))["paragraphs"])
+    assert "need not tell of it" in said
+    assert "tell of this grant" not in said

@@ -264,6 +264,10 @@ def test_what_costs_has_a_tax_and_what_is_aid_a_value(browser, make, session, le
     slug = lead.initiative.slug
     page = browser.fill("initiatives.add_item", words, slug=slug, expect=422)
     assert "Write what one is worth" in page.text
+    page = browser.fill(
+        "initiatives.add_item", words | {"worth_ore": "2500"}, slug=slug, expect=422
+    )
+    assert "no more than its price" in page.select_one("#worth_ore-error").text
     dear = words | {"worth_ore": "2 000 000"}
     page = browser.fill("initiatives.add_item", dear, slug=slug, expect=422)
     assert "Write at most 1,000,000." in page.select_one("#worth_ore-error").text

@@ -384,3 +384,19 @@ def test_as_many_hours_again_on_one_day_are_refused_at_the_number(browser, place
     browser.fill("programmes.grant_hours", two, id=place.id)
     page = browser.fill("programmes.grant_hours", two, id=place.id, expect=422)
     assert "Grant another number" in page.select_one("#number-error").text
+
+
+def test_months_that_a_company_pays_in_full_are_no_aid_beyond_its_place(browser, make, company):
+    make.AidScheme(key="small")
+    free = {"kind": "desk", "quantity": 3, "worth": 1150_00, "price": 0, "scheme": "small"}
+    cohort = make.Cohort(held=1)
+    lines = [free, free | {"quantity": 9, "price": 1150_00}]
+    agreement = make.Agreement(cohort_id=cohort.id, support=lines)
+    place = make.Participation(cohort=cohort, organisation=company, agreement=agreement)
+    browser.sign_in(make.colleague(company, "administrator"))
+    browser.fill("programmes.sign_agreement", {"agrees": "y", "declares": "y"}, id=place.id)
+    browser.sign_in(make.staff("programmes"))
+    browser.fill("programmes.note_desk", {"months": "12"}, id=place.id)
+    assert browser.response.location == browser.address("programmes.participation", id=place.id)
+    browser.fill("programmes.note_desk", {"months": "13"}, id=place.id)
+    assert browser.open("GET", browser.response.location).select_one("#number")["value"] == "1"
