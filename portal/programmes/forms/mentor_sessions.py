@@ -1,5 +1,6 @@
 """What is asked about hours with mentors: when they are, what about, and what became of them."""
 
+from collections.abc import Sequence
 from typing import Any, Self
 from uuid import UUID
 
@@ -9,7 +10,7 @@ from wtforms import BooleanField, RadioField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, NumberRange, Optional, ValidationError
 
-from portal.models import MentorSession, Participation, SessionSide, SessionWord
+from portal.models import Mentoring, MentorSession, Participation, SessionSide, SessionWord
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.cluster import today
 from portal.platform.language import localized_text
@@ -119,6 +120,11 @@ class BookForm(BlankForm):
             form.only_id = ours[0].id
             del form.participation_id
         return form
+
+    def propose(self, mentorings: Sequence[Mentoring]) -> None:
+        """Choose the place that this mentor follows, until somebody chooses another."""
+        if self.participation_id and len(mentorings) == 1 and not self.is_submitted():
+            self.participation_id.data = mentorings[0].participation_id
 
     @property
     def chosen_id(self) -> UUID:

@@ -100,6 +100,7 @@ def book(session: MentorSession, form: BookForm) -> ResponseReturnValue:
             return offer_others(session, form)
         own = [each for each in own_mentorings(current_actor())
                if each.mentor_id == session.mentor_id]  # fmt: skip
+        form.propose(own)
         page, spent = "programmes/mentors/book.html", minutes_spent(own)
         return form.page(page, session=session, own=own, spent=spent)
     actor, topic = current_actor(), form.topic.data or ""

@@ -123,7 +123,7 @@ def test_all_sides_read_that_the_agreed_hours_are_used_and_who_agrees_on_more(
     browser, make, free, mentor, place, mentoring, founder, ola, team
 ):
     browser.sign_in(founder)
-    used = "Nordlys Graphics has used all hours agreed with Ola Berg."
+    used = "Nordlys Graphics has used all hours agreed with Ola Berg in “"
     assert used not in browser.get("mentors.book", id=free.id).text
     make.MentorSession(
         mentor=mentor, participation=place, state=SessionState.HELD, starts_at=days(-9),

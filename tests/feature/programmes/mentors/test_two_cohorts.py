@@ -1,0 +1,17 @@
+"""A company in two cohorts: an hour with a mentor counts in one of them."""
+
+from portal.models import CohortState, ParticipationState
+from tests.factories.base import days
+
+
+def test_the_cohort_that_a_mentor_follows_is_proposed_and_named(
+    browser, make, company, founder, mentor, mentoring, place
+):
+    other = make.Cohort(name_en="Accelerator", held=1, state=CohortState.RUNNING)
+    second = make.Participation(cohort=other, organisation=company, state=ParticipationState.ACTIVE)
+    free = make.MentorSession(mentor=mentor, is_office_hour=True, starts_at=days(5))
+    browser.sign_in(founder)
+    chosen = browser.get("mentors.book", id=free.id).select("input[type=radio][checked]")
+    assert [each["value"] for each in chosen] == [str(place.id)]
+    browser.fill("mentors.book", {"participation_id": str(second.id), "topic": "Price"}, id=free.id)
+    assert "Accelerator" in browser.get("mentors.session", id=free.id).select_one(".facts").text
