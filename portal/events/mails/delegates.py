@@ -228,6 +228,9 @@ def vacancy_letter(delegate: Delegate, person: Person) -> Letter:
     advice = N_("Withdraw the registration, and register a colleague if somebody is to come.")
     if delegate.state is DelegateState.CONFIRMED:
         advice = N_("The place stays yours. Give it to a colleague, or withdraw the registration.")
+    elif delegate.state is DelegateState.OFFERED:
+        advice = N_("A place is held for you until %(until)s. Accept it and give it to a colleague,"
+                    " or decline it.")  # fmt: skip
     words = LetterTemplate(N_("Who comes to “%(event)s” instead?"), (opening, advice))
     return to_representative(delegate, person, words)
 

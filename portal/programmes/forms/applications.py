@@ -3,11 +3,13 @@
 from typing import Self
 from uuid import UUID
 
+from flask import request
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, HiddenField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired
 
+from portal.models import Standing
 from portal.platform.auth.who import current_actor
 from portal.programmes.queries.answers import Questionnaire
 from portal.web.forms.fields import MaxLength, Prose
@@ -19,18 +21,21 @@ class BeginForm(Form):
     """For which of one's organisations to apply; who has one is not asked."""
 
     organisation = SelectField(_("Apply for"), coerce=str)
+    proposed: Standing | None
 
     @classmethod
     def about(cls, *_subjects: object) -> Self:
-        """Offer the person's organisations, the one that they act for chosen."""
+        """Offer the person's organisations; choose that of the link, or the one they act for."""
         actor = current_actor()
-        form = cls(data={"organisation": str(actor.acting.organisation_id) if actor.acting else ""})
+        by_id = {str(each.organisation_id): each for each in actor.standings}
+        proposed = by_id.get(request.args.get("for", ""), actor.acting)
+        form = cls(data={"organisation": str(proposed.organisation_id) if proposed else ""})
+        form.proposed = proposed
         form.organisation.choices = [
-            SelectChoice(str(each.organisation_id), each.organisation_name)
-            for each in actor.standings
+            SelectChoice(id, each.organisation_name) for id, each in by_id.items()
         ]
-        if not form.organisation.raw_data and actor.acting:
-            form.organisation.data = str(actor.acting.organisation_id)
+        if not form.organisation.raw_data and proposed:
+            form.organisation.data = str(proposed.organisation_id)
         return form
 
 

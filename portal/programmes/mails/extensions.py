@@ -35,15 +35,13 @@ def extension_notice(
 ) -> Sequence[Letter]:
     """Tell an organisation until when it can apply, and why it has more time."""
     values = sentence_values(call, extension)
+    page = f"/programmes/calls/{call.slug}/apply?for={extension.organisation_id}"
     return [
         Letter(
             **mail.to(person),
             subject=Sentence(SUBJECT, values),
             paragraphs=tuple(Sentence(text, values) for text in PARAGRAPHS),
-            button=(
-                Sentence(N_("Go on with the application")),
-                mail.link(f"/programmes/calls/{call.slug}/apply"),
-            ),
+            button=(Sentence(N_("Go on with the application")), mail.link(page)),
             why=Sentence(WHY, values),
         )
         for person in people

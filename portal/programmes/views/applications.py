@@ -47,7 +47,7 @@ def begin(call: Call, form: BeginForm) -> ResponseReturnValue:
             call, organisation, actor=actor, now=request_time()
         )
         return redirect(url_for(".application", id=application.id))
-    chosen = actor.acting and queries.live_application(call, actor.acting.organisation_id)
+    chosen = form.proposed and queries.live_application(call, form.proposed.organisation_id)
     closes_at = extension_queries.closes_at(call, actor.organisation_ids)
     closed = call_rules.not_open(call, now=request_time(), closes_at=closes_at)
     if request.method == "GET" and actor.verified and not actor.standings and not closed:

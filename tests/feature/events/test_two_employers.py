@@ -7,10 +7,12 @@ from sqlalchemy import select
 
 from portal.events.mails.letters import link_token
 from portal.events.queries.calendars import places_of
+from portal.events.service import delegates
 from portal.events.service.place_owners import claim_places
 from portal.models import Affiliation, DelegateState, OutgoingMail, Registration
 from portal.platform.database import transaction
 from tests.factories import days
+from tests.support.places import EventActions
 
 
 @pytest.fixture
@@ -158,3 +160,21 @@ def test_leaving_one_company_she_keeps_the_place_that_the_other_booked(browser, 
     browser.sign_in(boss)
     browser.fill("members.end_affiliation", slug=first.slug, id=role.id)
     assert [place.person_id for place in places] == [None, kari.id]
+
+
+def test_an_offer_to_somebody_who_left_can_be_accepted_for_a_colleague(app, browser, session, make):
+    firm, act = make.Organisation(), EventActions(app, session)
+    boss, kari = make.colleague(firm), make.colleague(firm, "member")
+    make.Affiliation(person=boss, organisation=make.Organisation())
+    ticket = make.ticket(make.Event(open_to_all=True), 1)
+    first, waiting = act.register(ticket, "Ola Vik", kari, by=boss, organisation=firm)
+    act(delegates.withdraw, first, by=boss)
+    role = session.scalar(select(Affiliation).filter_by(person_id=kari.id))
+    browser.sign_in(boss)
+    browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)
+    advice = "Accept it and give it to a colleague"
+    asked = select(OutgoingMail.text).where(OutgoingMail.subject.startswith("Who comes"))
+    assert advice in " ".join(session.scalars(asked).one().split())
+    page = browser.get("events.delegate", id=waiting.id)
+    assert advice in page.main.text
+    assert page.select_one(".above a")["href"].endswith(f"?for={firm.id}")

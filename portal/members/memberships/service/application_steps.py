@@ -14,6 +14,7 @@ from portal.models import MembershipApplication, Person, ResultRow, StaffRole
 from portal.models.members.people import is_notified
 from portal.platform.audit import About
 from portal.platform.cluster import end_of_day
+from portal.platform.organisations import BINDING
 
 
 def lock_application(row: MembershipApplication) -> None:
@@ -31,7 +32,8 @@ def applicant_recipients(row: MembershipApplication) -> list[Person]:
     }
     still = select(Person).where(Person.id == row.applicant_id, *is_notified())
     applicant = db.session.scalar(still)
-    if applicant and affiliations.live_affiliation(applicant.id, row.organisation_id):
+    place = applicant and affiliations.live_affiliation(applicant.id, row.organisation_id)
+    if applicant and place and place.role in BINDING:  # others cannot open the application
         recipients[applicant.id] = applicant
     return sorted(recipients.values(), key=lambda person: person.id)
 

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from sqlalchemy import select, update
 
-from portal.models import JoiningState, Page, SizeClass, TierPrice, VatCode
+from portal.models import JoiningState, OutgoingMail, Page, SizeClass, TierPrice, VatCode
 from tests.support.browser import filled_in
 
 
@@ -89,3 +89,15 @@ def test_whoever_approves_sees_that_the_size_was_corrected(
     firm.size = SizeClass.LARGE
     for page in ("members.handle_joining", "members.approve_joining"):
         assert "now gives its size" in browser.get(page, id=row.id).text
+
+
+@pytest.mark.parametrize(("role", "letters"), [("representative", 1), ("member", 0)])
+def test_an_applicant_is_asked_only_while_they_can_open_the_application(
+    browser, session, make, submission, staff, firm, role, letters
+):
+    submission.applicant = applicant = make.colleague(firm, role)
+    browser.sign_in(staff)
+    question = browser.get("members.ask_joining", id=submission.id).select_one("main textarea")
+    browser.fill("members.ask_joining", {question["name"]: "How many?"}, id=submission.id)
+    to_them = select(OutgoingMail).filter_by(person_id=applicant.id)
+    assert len(session.scalars(to_them).all()) == letters
