@@ -32,9 +32,17 @@ def update_result(application_id: UUID, stage_id: UUID) -> None:
     if result is None:
         return
     db.session.flush()
-    standing = scores.summarise_scores(queries.counted_scores(application_id, stage_id))
+    handed_in = queries.counted_scores(application_id, stage_id)
+    standing = scores.summarise_scores(handed_in)
     result.mean, result.reviews, result.spread = standing.mean, standing.reviews, standing.spread
+    if handed_in and not standing.reviews and not has_scores(stage_id):
+        result.reviews = len(handed_in)
     result.score = standing.mean if result.agreed is None else result.agreed
+
+
+def has_scores(stage_id: UUID) -> bool:
+    """Tell whether a stage weighs anything; if not, its reviews are words alone."""
+    return any(each.weight for each in db.session.get_one(CallStage, stage_id).criteria)
 
 
 def why_no_score(application: Application) -> Sentence | None:

@@ -1,8 +1,18 @@
 """Neither reviewers nor the team wait for something that nobody was asked to do."""
 
-import pytest
+import re
 
-from portal.models import ApplicationState, CallState, InterviewTime, ReviewState, StageKind
+import pytest
+from sqlalchemy import select
+
+from portal.models import (
+    ApplicationState,
+    CallState,
+    InterviewTime,
+    OutgoingMail,
+    ReviewState,
+    StageKind,
+)
 from tests.factories.base import days
 
 TO_JUDGE = "Conflicts of interest to judge: 1"
@@ -97,3 +107,27 @@ def test_scores_on_either_side_of_the_line_do_not_look_the_same(browser, team, r
     page = browser.get("programmes.stage", id=read.stage.id)
     assert [each.text for each in page.select("td a strong")] == ["72.5", "71.88"]
     assert "Beta (71.88)" in browser.get("programmes.decide_together", id=read.stage.id).text
+
+
+def test_the_letter_about_more_time_leads_to_its_organisation(browser, session, make, team):
+    call = make.Call(closed=True, zone="UTC")
+    make.questions(call, "short")
+    person = make.colleague(make.Organisation(display_name="Alfa"), "administrator")
+    zeta = make.Organisation(display_name="Zeta")
+    make.Affiliation(person=person, organisation=zeta, role="administrator")
+    draft = make.Application(call=call, organisation=zeta, state=ApplicationState.LAPSED)
+    browser.sign_in(team)
+    more = {"reason": "Illness", "until": f"{days(3):%Y-%m-%dT%H:%M}"}
+    browser.fill("programmes.extend", more, id=draft.id)
+    letter = session.scalars(select(OutgoingMail.text).filter_by(person_id=person.id)).one()
+    browser.sign_in(person)
+    page = browser.open("GET", re.findall(r"/programmes/calls/\S+", letter)[0])
+    assert "Zeta already has an application" in page.main.text
+    assert page.select(f"main a[href$='{draft.id}']")
+    assert page.select_one("main option[selected]").text == "Zeta"
+
+
+def test_reviews_in_words_alone_count_on_the_panels_agenda(browser, read, team):
+    read("Aa", None, None)
+    browser.sign_in(team)
+    assert "2 of 2 reviews" in browser.get("programmes.panel_agenda", id=read.stage.id).main.text
