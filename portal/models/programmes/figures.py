@@ -69,6 +69,11 @@ class Figure(Row):
     total: Mapped[FigureTotal]
     archived_at: Mapped[datetime | None]
 
+    @property
+    def is_share(self) -> bool:
+        """Whether it is a per cent, which is averaged and never added up."""
+        return self.unit is FigureUnit.PERCENT
+
 
 class PlannedFigure(Row):
     """That a programme asks its companies for a figure, and when.

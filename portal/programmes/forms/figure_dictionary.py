@@ -46,7 +46,11 @@ class FigureForm(Form):
         validators=[HELP],
     )
     help_nb = Trimmed(_("What counts, in Norwegian"), validators=[HELP])
-    unit = SelectField(_("Unit"), coerce=WordField(FigureUnit))
+    unit = SelectField(
+        _("Unit"),
+        description=_("No figure can be below 0, so do not ask for a result or for equity."),
+        coerce=WordField(FigureUnit),
+    )
     period = SelectField(_("What time it is about"), coerce=WordField(FigurePeriod))
     total = SelectField(
         _("How it adds up"),

@@ -10,7 +10,7 @@ from portal.models import Figure, FigureMoment, FigureUnit
 from portal.platform import language, money
 from portal.platform.language import translate, translate_sentence
 from portal.programmes.rules.portfolio import Change
-from portal.programmes.rules.register_figures import source_in_words
+from portal.programmes.rules.register_figures import EMPLOYEES, source_in_words
 
 #: What a time is called by which companies are compared.
 AT_START, AT_END = N_("At the start"), N_("At the end")
@@ -80,15 +80,15 @@ def describe_change(figure: Figure, change: Change) -> str:
     if not change.counted:
         no_sum = NOT_LAST_TIME if change.companies else NOBODY
         return translate(no_sum if change.before is None else NOTHING_TO_COMPARE)
-    share = change.counted if figure.unit is FigureUnit.PERCENT else 1  # which nobody adds up
+    share = change.counted if figure.is_share else 1  # which nobody adds up
     now = write_figure(round(change.now / share), figure.unit)
-    if figure.unit is FigureUnit.PEOPLE:
+    if figure.key == EMPLOYEES and figure.unit is FigureUnit.PEOPLE:
         now = translate(JOB if now == "1" else JOBS, number=now)
     values = {"companies": count_companies(change.counted, change.companies), "now": now}
     if change.before is None:
         return translate_sentence(Sentence(ADDED, values))
     before = write_figure(round(change.before / share), figure.unit)
-    words = AVERAGED if figure.unit is FigureUnit.PERCENT else COMPARED
+    words = AVERAGED if figure.is_share else COMPARED
     return translate_sentence(Sentence(words, values | {"before": before}))
 
 

@@ -111,6 +111,10 @@ FIGURE = N_(
     "Companies whose figure is known both times, from them or from a public register; one that"
     " closed counts as 0."
 )
+SHARE = N_(
+    "Companies whose figure is known both times, from them or from a public register; one that"
+    " closed is left out."
+)
 ADDED_FIGURE = N_(
     "Companies that have answered since their start. What they answered since then is added up."
 )
@@ -215,7 +219,9 @@ def explain_number(number: ReportNumber) -> str:
     """Return what a number means."""
     if not number.name:
         return translate(NUMBERS[number.key][1])
-    counted = translate(ADDED_FIGURE if number.before is None else FIGURE)
+    # A stored report can have closed companies in its average, and says so.
+    compared = SHARE if number.unit == "percent" and not number.closed else FIGURE
+    counted = translate(ADDED_FIGURE if number.before is None else compared)
     return f"{counted} {translate(AVERAGED)}" if number.unit == "percent" else counted
 
 

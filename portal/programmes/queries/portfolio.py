@@ -146,8 +146,12 @@ def changes(
     return [
         ChangeRow(
             figure,
-            change=compare_start_and_now(answers[figure.key, False], figure.total),
-            turned_down=compare_start_and_now(answers[figure.key, True], figure.total),
+            change=compare_start_and_now(
+                answers[figure.key, False], figure.total, is_share=figure.is_share
+            ),
+            turned_down=compare_start_and_now(
+                answers[figure.key, True], figure.total, is_share=figure.is_share
+            ),
         )
         for figure in figures
     ]
@@ -192,7 +196,11 @@ def totals(requests: Sequence[Any], figures: Sequence[Figure]) -> Sequence[tuple
     answers = defaultdict(list)
     for key, hundredths, state in db.session.execute(statement):
         answers[key].append(FigureAnswer(hundredths, state))
-    return [(each, add_up(answers[each.key], each.total)) for each in figures if answers[each.key]]
+    return [
+        (each, add_up(answers[each.key], each.total, is_share=each.is_share))
+        for each in figures
+        if answers[each.key]
+    ]
 
 
 def all_requests(scope: Scope, *, actor: Actor) -> Sequence[ResultRow]:

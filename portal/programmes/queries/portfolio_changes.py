@@ -49,6 +49,7 @@ from portal.models import (
     Participation,
     requested_figure,
 )
+from portal.models.programmes.cohorts import first_day_in_cohort
 from portal.programmes.queries.figure_requests import UNANSWERED
 from portal.programmes.queries.portfolio_scope import (
     Scope,
@@ -108,8 +109,11 @@ def earliest(requests: Select[UUID]) -> ScalarSelect[UUID]:
 
 
 def newest(requests: Select[UUID]) -> ScalarSelect[UUID]:
-    """Take the last of some requests."""
-    backwards = requests.order_by(FigureRequest.as_of.desc(), FigureRequest.id.desc())
+    """Take the last of some requests; where two cohorts asked about one day, one with an answer."""
+    is_unanswered = FigureRequest.answered_at.is_(None)
+    backwards = requests.order_by(
+        FigureRequest.as_of.desc(), is_unanswered, FigureRequest.id.desc()
+    )
     return backwards.limit(1).scalar_subquery()
 
 
@@ -135,6 +139,16 @@ def came_to_nothing(scope: Scope, *, until: date) -> ColumnElement[bool]:
     return and_(is_cancelled, ~told | overtaken)
 
 
+def day_of_start() -> ColumnElement[date]:
+    """Select the day of a place's first figures, or its first day where they were not asked."""
+    asked = select(func.max(Start.as_of)).where(
+        Start.participation_id == Participation.id,
+        Start.moment == FigureMoment.START,
+        ~is_withdrawn(Start),
+    )
+    return func.coalesce(asked.correlate(Participation).scalar_subquery(), first_day_in_cohort())
+
+
 def select_comparable_requests(scope: Scope, company: FromClause, *, until: date) -> Select[UUID]:
     """Select the requests to a company, up to a day, that count for the enclosing figure.
 
@@ -145,20 +159,19 @@ def select_comparable_requests(scope: Scope, company: FromClause, *, until: date
     if isinstance(scope, Cohort):
         return requests
     places = select_participations(scope).where(~came_to_nothing(scope, until=until))
+    own, began = FigureRequest.participation_id, day_of_start()
     last_start = (
-        select(Start.participation_id)
+        select(Participation.id)
+        .join(Participation.cohort)
         .where(
-            Start.organisation_id == FigureRequest.organisation_id,
-            Start.moment == FigureMoment.START,
-            ~is_withdrawn(Start),
-            Start.participation_id.in_(places),
-            tuple_(Start.as_of, Start.id) < tuple_(FigureRequest.as_of, FigureRequest.id),
+            Participation.organisation_id == FigureRequest.organisation_id,
+            Participation.id.in_(places.correlate_except(Participation)),
+            tuple_(began, Participation.id) < tuple_(FigureRequest.as_of, own),
         )
-        .order_by(Start.as_of.desc(), Start.id.desc())
+        .order_by(began.desc(), Participation.id.desc())
         .limit(1)
-        .correlate_except(Start)
+        .correlate_except(Participation, Cohort)
     )
-    own = FigureRequest.participation_id
     is_current = func.coalesce(last_start.scalar_subquery(), own) == own
     is_current &= own.is_(None) | own.in_(places)
     return requests.where(
@@ -200,7 +213,8 @@ def select_first_and_last(
 ) -> CTE:
     """Select, for each company and figure, the first request for it and the last that is due.
 
-    That a company closed is its last answer, whatever was asked then.
+    That a company closed is its last answer, whatever was asked then. What a participant tells at
+    its end or afterwards is no start to compare with.
     """
     company = select_companies(scope, actor=actor)
     asked = exists().where(
@@ -208,11 +222,13 @@ def select_first_and_last(
     )
     asks_for_figure = asked.correlate_except(requested_figure)
     answers_it = or_(FigureRequest.fate == CompanyFate.CLOSED, asks_for_figure)
+    is_early = FigureRequest.moment.in_((FigureMoment.START, FigureMoment.DURING))
+    may_be_first = or_(is_early, company.c.turned_down, Figure.total == FigureTotal.SUM)
     requests = select_comparable_requests(scope, company, until=until)
     pairs = select(
         company,
         Figure.id.label("figure_id"),
-        earliest(requests.where(asks_for_figure)).label("first_id"),
+        earliest(requests.where(asks_for_figure, may_be_first)).label("first_id"),
         newest(requests.where(answers_it, is_due(today))).label("last_id"),
     ).join_from(company, Figure, Figure.id.in_([figure.id for figure in figures]))
     return pairs.cte("pair").prefix_with("MATERIALIZED")  # else each use runs the subqueries again

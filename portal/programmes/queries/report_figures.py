@@ -66,7 +66,7 @@ def report_number(
     figure: Figure, changes: Mapping[UUID, Change], *, companies: int, among: Sequence[Figure] = ()
 ) -> ReportNumber:
     """Add up the changes that count of so many companies; per cents are averaged."""
-    share = len(changes) if figure.unit is FigureUnit.PERCENT and changes else 1
+    share = len(changes) if figure.is_share and changes else 1
     before = round(sum(each.before or 0 for each in changes.values()) / share)
     closed = [str(id) for id, each in changes.items() if each.closed and not each.now]
     return ReportNumber(
@@ -99,11 +99,14 @@ def changes_by_company(
     programme: Programme, requested: Sequence[Figure], period: Period
 ) -> Mapping[str, Mapping[UUID, Change]]:
     """Compare the start with the last day of a report, by key of the figure and company."""
-    day, totals = period.to_on, {figure.key: figure.total for figure in requested}
+    day, by_key = period.to_on, {figure.key: figure for figure in requested}
     statement = select_starts_and_nows(programme, requested, today=day, until=day, actor=TEAM)
     rows = db.session.execute(statement.add_columns(First.organisation_id))
     changes: dict[str, dict[UUID, Change]] = defaultdict(dict)
     for key, turned_down, *columns, company in rows:
         if not turned_down:
-            changes[key][company] = compare_start_and_now([start_and_now(columns)], totals[key])
+            figure, answers = by_key[key], [start_and_now(columns)]
+            changes[key][company] = compare_start_and_now(
+                answers, figure.total, is_share=figure.is_share
+            )
     return changes

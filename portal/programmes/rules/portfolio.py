@@ -69,14 +69,18 @@ def shows_development(first: FigureAnswer, last: FigureAnswer) -> bool:
     return bool(first.accounts and last.accounts) and first.accounts != last.accounts
 
 
-def compare_start_and_now(companies: Sequence[StartAndNow], total: FigureTotal) -> Change:
-    """Compare the first answers of companies with their last."""
+def compare_start_and_now(
+    companies: Sequence[StartAndNow], total: FigureTotal, *, is_share: bool = False
+) -> Change:
+    """Compare the first answers of companies with their last. One that closed has no share."""
     adds_up = total is FigureTotal.SUM
     sums, missing, closed, incomparable = [], [], 0, 0
     for first, last in companies:
         before, now = value_of(first, total), value_of(last, total)
         is_closed = last.fate is CompanyFate.CLOSED
         closed += is_closed
+        if is_closed and is_share:
+            continue
         if adds_up and (now is not None or is_closed):
             sums.append((0, last.since_start))
         elif not adds_up and now is not None and before is not None:
@@ -109,9 +113,14 @@ class Totals:
     middle: int | None
 
 
-def add_up(answers: Iterable[FigureAnswer], total: FigureTotal) -> Totals:
-    """Return the sum and the median of what was answered."""
-    every = [value_of(answer, total) for answer in answers]
+def add_up(
+    answers: Iterable[FigureAnswer], total: FigureTotal, *, is_share: bool = False
+) -> Totals:
+    """Return the sum and the median of what was answered. A company that closed has no share."""
+    every = [
+        None if is_share and answer.fate is CompanyFate.CLOSED else value_of(answer, total)
+        for answer in answers
+    ]
     values = [value for value in every if value is not None]
     return Totals(
         companies=len(every),

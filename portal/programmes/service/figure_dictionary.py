@@ -26,7 +26,11 @@ from portal.platform.locks import lock
 from portal.platform.versions import bump_version, require_version
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.queries import figures as queries
+from portal.programmes.rules.register_figures import KNOWN
 
+FROM_REGISTERS = Sentence(
+    N_("The public registers fill this figure in, so its meaning stays. Add another figure.")
+)
 IN_USE = Sentence(
     N_("Companies have answered this already, and their answers would mean something else. Archive"
        " this figure and add another.")
@@ -138,8 +142,12 @@ def edit_figure(
     require_version(figure, version, theirs=current)
     require_new_names(words, but=figure)
     for name in ("unit", "period", "total"):
-        if current[name] is not getattr(words, name) and queries.has_values(figure):
+        if current[name] is getattr(words, name):
+            continue
+        if queries.has_values(figure):
             raise Mistake(name, IN_USE)
+        if figure.key in KNOWN:
+            raise Mistake(name, FROM_REGISTERS)
     for name, value in asdict(words).items():
         setattr(figure, name, value)
     audit.record(FigureAction.EDITED, figure, actor=actor, now=now)

@@ -6,7 +6,14 @@ import pytest
 from sqlalchemy import select
 
 from portal.core import clock
-from portal.models import CohortState, FigureMoment, FigureRequest, ParticipationState
+from portal.models import (
+    CohortState,
+    FigureMoment,
+    FigureRequest,
+    ParticipationState,
+    PlannedFigure,
+)
+from portal.programmes.queries.figure_requests import link_token
 from tests.feature.programmes.figures.request_steps import newest_link
 
 
@@ -181,3 +188,46 @@ def test_consent_that_is_taken_back_ends_the_letters_of_an_earlier_application(
     later(2027, 4, 2)
     run_jobs()
     assert session.scalars(select(FigureRequest)).all() == []
+
+
+@pytest.fixture
+def tell(app, browser, session, later, run_jobs):
+    def send(place, day, **figures):
+        later(day.year, day.month, day.day)
+        run_jobs()
+        asked = select(FigureRequest).filter_by(participation_id=place.id, as_of=day)
+        with app.test_request_context():
+            token = link_token(session.scalars(asked).one())
+        browser.sign_out()
+        values = {f"figure_{key}": str(value) for key, value in figures.items()}
+        browser.fill("figures.answer", values, token=token)
+
+    return send
+
+
+def test_grants_count_once_in_two_cohorts_also_where_no_start_is_asked(
+    session, place, join, tell, portfolio
+):
+    for planned in session.scalars(select(PlannedFigure)):
+        planned.at_start = False
+    tell(place, date(2026, 8, 31), employees=3, grants_raised=100_000)
+    place.state, place.left_on = ParticipationState.GRADUATED, date(2026, 8, 31)
+    second = join(date(2027, 3, 1), date(2027, 8, 1), ParticipationState.ACTIVE)
+    tell(second, date(2027, 8, 1), employees=5, grants_raised=700_000)
+    tell(place, date(2027, 8, 31), employees=5, grants_raised=700_000)
+    assert "NOK 800,000" in portfolio()
+
+
+@pytest.mark.parametrize("answered", [0, 1])
+def test_of_two_requests_about_one_day_the_answered_one_counts(
+    place, join, tell, later, run_jobs, portfolio, answered
+):
+    tell(place, date(2026, 3, 2), employees=2, grants_raised=0)
+    tell(place, date(2026, 8, 31), employees=3, grants_raised=0)
+    place.state, place.left_on = ParticipationState.GRADUATED, date(2026, 8, 31)
+    second = join(date(2027, 3, 1), date(2027, 8, 31), ParticipationState.ACTIVE)
+    tell(second, date(2027, 3, 1), employees=3, grants_raised=0)
+    tell([place, second][answered], date(2027, 8, 31), employees=9, grants_raised=0)
+    later(2027, 9, 29)
+    run_jobs()
+    assert "2 → 9" in portfolio()
