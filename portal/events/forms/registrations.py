@@ -102,6 +102,7 @@ class PeopleForm(Form):
         """Make a form with so many rows about these people and the tickets of an event."""
         kind: Any = cls
         tickets = free_tickets(event) if free_alone else tickets_of(event.id)
+        tickets = {each: room for each, room in tickets.items() if every or each.on_sale}
         now = request_time()
         withheld = () if every else withheld_tickets(event, tickets, organisation_id, now=now)
         tickets = {each: room for each, room in tickets.items() if each not in withheld}

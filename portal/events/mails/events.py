@@ -69,7 +69,7 @@ def closes_soon(event: Event, person: Person) -> Letter:
     words = LetterTemplate(
         N_("Registration for “%(event)s” closes on %(closes)s"),
         (
-            N_("Until then you can register more colleagues."),
+            N_("Registration is open until then."),
             AFTER[until_later(event)],
         ),
     )

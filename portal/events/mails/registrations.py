@@ -130,7 +130,8 @@ def summary(registration: Registration, coordinator: Person) -> Letter:
         lines.append(Sentence(REFERENCE, {"reference": registration.purchase_reference}))
     if any(each.state is DelegateState.WAITLISTED for each in delegates):
         lines.append(Sentence(THEY_WAIT, values))
-    if organisation and organisation.confirmed_at is None:
+    is_asking = any(each.state is DelegateState.REQUESTED for each in delegates)
+    if is_asking and organisation and organisation.confirmed_at is None:
         lines.append(Sentence(UNCONFIRMED, values))
     return Letter(
         **mail.to(coordinator),

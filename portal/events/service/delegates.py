@@ -48,6 +48,7 @@ TOO_LATE = Sentence(N_("This offer has ended, and the place is held no longer.")
 ONLY_CONFIRMED = Sentence(N_("Only a confirmed place can be given to a colleague."))
 HAS_ENDED = Sentence(N_("This registration has ended. It stays as it was."))
 NOT_NOW = Sentence(N_("The ticket can be changed of a confirmed place and of a request."))
+ASK_THE_TEAM = Sentence(N_("The event team decides who gets this ticket. Ask them to change it."))
 SAME_TICKET = Sentence(N_("This is the ticket already. Choose another."))
 FULL = Sentence(N_("This ticket is full, or others wait for it. You keep the ticket you have."))
 HAS_LEFT = Sentence(N_("They have left the organisation. It can register somebody anew."))
@@ -328,10 +329,20 @@ def new_ticket(
     ticket = registrations.check_ticket(event, ticket_id, "ticket_id", any_ticket=staff)
     if not staff and withheld_tickets(event, [ticket], delegate.organisation_id, now=now):
         raise Mistake("ticket_id", registrations.FOR_MEMBERS)
+    if not staff and passes_approval(delegate, ticket):
+        raise Mistake("ticket_id", ASK_THE_TEAM)
     if ticket.max_per_organisation is not None and delegate.organisation_id:
         active = active_by_ticket(event.id, delegate.organisation_id)
         registrations.require_ticket_maximum(ticket, 1, active=active[ticket.id])
     return ticket
+
+
+def passes_approval(delegate: Delegate, ticket: TicketType) -> bool:
+    """Tell whether a ticket would give somebody a scarce place, or aid, that nobody approved."""
+    if not (delegate.event.needs_approval and delegate.state is DelegateState.CONFIRMED):
+        return False
+    other_places = set(ticket.quotas) - set(delegate.ticket.quotas)
+    return bool(ticket.aid_ore) or any(quota.size is not None for quota in other_places)
 
 
 def save_reference(delegate: Delegate, ticket: TicketType, reference: str) -> None:

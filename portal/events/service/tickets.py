@@ -1,6 +1,6 @@
 """What staff do with the tickets and the quotas of an event."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import asdict, dataclass
 from datetime import datetime
 from uuid import UUID
@@ -22,6 +22,7 @@ from portal.models import (
     Actor,
     Delegate,
     DelegateHistory,
+    DelegateState,
     Event,
     EventState,
     Quota,
@@ -44,6 +45,12 @@ NO_PRICE = Sentence(N_("Only a ticket with a price asks for a purchase reference
 TOO_FEW = Sentence(N_("More places are held than that. Choose a higher number."))
 NO_BASIS = Sentence(N_("Choose the legal basis on which this is aid."))
 HAS_AID = Sentence(N_("Companies got aid with this ticket. Make another one without."))
+HELD_WITHOUT_AID = Sentence(
+    N_(
+        "Companies have this ticket already, and the aid would not be granted to them. Add a "
+        "ticket with the aid, and change theirs to it."
+    )
+)
 AID_AWAITED = Sentence(
     N_("Companies wait for a place with this ticket. Make another one for other aid.")
 )
@@ -285,18 +292,20 @@ def check_aid(ticket: TicketType, terms: TicketTerms) -> None:
     if ticket.aid_ore and not terms.aid_ore and was_given_out(ticket):
         raise Mistake("aid_ore", HAS_AID)
     changed = (ticket.aid_ore, ticket.aid_scheme_id) != (terms.aid_ore, terms.aid_scheme_id)
-    if changed and is_awaited(ticket):
+    if changed and is_with_company(ticket, PENDING_STATES):
         raise Mistake("aid_ore", AID_AWAITED)
+    if terms.aid_ore and not ticket.aid_ore and is_with_company(ticket, [DelegateState.CONFIRMED]):
+        raise Mistake("aid_ore", HELD_WITHOUT_AID)
 
 
-def is_awaited(ticket: TicketType) -> bool:
-    """Tell whether a company has asked for a place with a ticket, and may still get it."""
-    awaited = exists().where(
+def is_with_company(ticket: TicketType, states: Collection[DelegateState]) -> bool:
+    """Tell whether a company has a registration with a ticket in one of some states."""
+    registered = exists().where(
         Delegate.ticket_id == ticket.id,
-        Delegate.state.in_(PENDING_STATES),
+        Delegate.state.in_(states),
         Delegate.organisation_id.is_not(None),
     )
-    return bool(db.session.scalar(select(awaited)))
+    return bool(db.session.scalar(select(registered)))
 
 
 def chosen_quotas(event: Event, ids: tuple[UUID, ...]) -> list[Quota]:

@@ -67,7 +67,10 @@ def warn_if_for_members(
     """Tell staff, who give out any ticket, that one for members went to somebody else."""
     for ticket in withheld_tickets(event, tickets, organisation_id, now=request_time()):
         name = localized_text(ticket, "name")
-        flash(_("You gave “%(ticket)s” to somebody who is not a member.", ticket=name), "wait")
+        text = _("You gave “%(ticket)s” to somebody who is not a member.", ticket=name)
+        if event.tiers:
+            text = _("You gave “%(ticket)s” to somebody whom this event is not for.", ticket=name)
+        flash(text, "wait")
 
 
 @bp.get("/registrations/<uuid:id>")

@@ -1,0 +1,52 @@
+"""Tickets together with approval, with aid that comes late, and off offer."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import OutgoingMail
+
+
+@pytest.mark.parametrize(
+    ("needs_approval", "by_staff", "status"),
+    [(True, False, 422), (True, True, 302), (False, False, 302)],
+)
+def test_another_ticket_is_no_way_past_approval(browser, make, needs_approval, by_staff, status):
+    event, firm = make.Event(needs_approval=needs_approval), make.Organisation()
+    place = make.delegate(make.ticket(event, 50, name_en="Visitor"), organisation=firm)
+    stand = make.ticket(event, 1, name_en="Stand")
+    browser.sign_in(make.staff("events") if by_staff else make.colleague(firm))
+    browser.fill("events.change_ticket", {"ticket_id": str(stand.id)}, id=place.id, expect=status)
+    assert (place.ticket_id == stand.id) is (status == 302)
+
+
+def test_aid_is_not_added_to_places_that_companies_have(browser, make):
+    make.AidScheme(key="small")
+    ticket = make.ticket(make.Event(), 9)
+    make.delegate(ticket, organisation=make.Organisation())
+    browser.sign_in(make.staff("events"))
+    aid = {"aid_ore": "20000", "aid_basis": "small"}
+    page = browser.fill("events.edit_ticket", aid, id=ticket.id, expect=422)
+    assert "would not be granted to them" in page.select_one("#aid_ore-error").text
+
+
+def test_a_ticket_that_is_off_offer_opens_an_event_to_nobody(browser, make):
+    event = make.Event()
+    make.ticket(event, 9, members_only=True)
+    make.ticket(event, 9, name_en="Speaker", on_sale=False)
+    browser.sign_in(make.colleague(make.Organisation()))
+    assert "Every organisation" not in browser.get("events.event", slug=event.slug).main.text
+    page = browser.get("events.register", slug=event.slug).main
+    assert "only for members" in page.text
+    assert not page.select("[name=people-0-ticket_id]")
+
+
+def test_whom_staff_gave_a_place_is_not_told_to_wait_for_them(browser, session, make):
+    ticket = make.ticket(make.Event(), 9)
+    make.Organisation(display_name="Alfa", confirmed_at=None)
+    browser.sign_in(make.staff("events"))
+    ola = {"people-0-name": "Ola", "people-0-email": "ola@alfa.example", "organisation": "Alfa"}
+    ola["people-0-ticket_id"] = str(ticket.id)
+    browser.fill("events.register_for", ola, slug=ticket.event.slug)
+    page = browser.open("GET", browser.response.location)
+    for text in (page.main.text, *session.scalars(select(OutgoingMail.text))):
+        assert "Nobody has confirmed" not in text
