@@ -102,6 +102,10 @@ class MembershipTerms(Row):
     votes_counted: Mapped[VotesCounted] = mapped_column(default=VotesCounted.ONE_EACH)
     outside_deputies: Mapped[bool] = mapped_column(default=False)
 
+    def count_votes(self, of_tier: int) -> int:
+        """Return how many of the votes of its kind of membership a member has."""
+        return of_tier if self.votes_counted is VotesCounted.BY_TIER else min(of_tier, 1)
+
 
 class FormerSuspension(Base):
     """A suspension that another one followed. Never changed: what counted on a day stays known."""

@@ -105,3 +105,21 @@ def test_the_language_that_a_newcomer_chose_replaces_the_guess_of_staff(
     )
     browser.fill("members.reset", {"password": "another tall spruce here"}, token=token)
     assert letters(person.email)[-1].language == language
+
+
+def test_a_newcomer_who_enters_by_a_link_keeps_their_language_too(
+    browser, session, make, work, letters
+):
+    person = make.Person(language="nb", password_hash=None, last_signed_in_at=None)
+    browser.open(
+        "POST",
+        "/language",
+        data={"language": "en"},
+        headers={"Sec-Fetch-Site": "same-origin"},
+        expect=302,
+    )
+    browser.fill("members.ask_for_link", {"email": person.email})
+    work()
+    token = path_in(letters(person.email)[-1], "/sign-in/link/").split("/")[-1]
+    browser.fill("members.enter_by_link", token=token)
+    assert person.language == "en"

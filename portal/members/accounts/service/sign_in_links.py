@@ -69,10 +69,20 @@ def require_usable_link(row: SignInLink | None, *, browser: str, now: datetime) 
 
 
 def enter_by_link(
-    row: SignInLink, *, visitor: sessions.Visitor, now: datetime, replacing: Actor | None = None
+    row: SignInLink,
+    *,
+    visitor: sessions.Visitor,
+    now: datetime,
+    replacing: Actor | None = None,
+    language: str | None = None,
 ) -> sessions.Entered:
-    """Begin a session by a link, which is used up with all others of its person."""
+    """Begin a session by a link, which is used up with all others of its person.
+
+    The `language` that a newcomer chose replaces the guess of whoever added them.
+    """
     consume_link(row, now=now)
+    if language and row.person.password_hash is None and row.person.last_signed_in_at is None:
+        row.person.language = language
     way = SignInWay.LINK
     return sessions.enter(row.person, way=way, visitor=visitor, now=now, replacing=replacing)
 

@@ -30,7 +30,7 @@ from portal.members.accounts.views.sign_in import current_visitor, start_browser
 from portal.members.blueprint import bp
 from portal.models import Actor, IssuerIdentity, SignInLink
 from portal.platform import demo
-from portal.platform.language import translate_sentence
+from portal.platform.language import chosen_language, translate_sentence
 from portal.web.access import (
     allows,
     current_actor,
@@ -81,7 +81,7 @@ def enter_by_link(row: SignInLink, form: LinkUsedForm) -> ResponseReturnValue:
         return form.page("members/sign_in/link.html", name=row.person.name)
     visitor, before = current_visitor(row.person_id), find_actor_if_known()
     entered = sign_in_links_service.enter_by_link(
-        row, visitor=visitor, replacing=before, now=request_time()
+        row, visitor=visitor, replacing=before, language=chosen_language(), now=request_time()
     )
     return start_browser_session(entered)
 

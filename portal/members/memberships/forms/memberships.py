@@ -163,6 +163,9 @@ class TierForm(Form):
     votes = WholeField(
         _("Votes in the members’ assembly"),
         [InputRequired(_("Write a number.")), NumberRange(min=0, max=99)],
+        description=_(
+            "More than one counts only where the terms of membership count votes by kind."
+        ),
         default=1,
     )
     year = SelectField(

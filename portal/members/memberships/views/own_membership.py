@@ -83,15 +83,16 @@ def dates(row: Membership, *, status: MembershipStatus | None) -> dict[str, obje
     today = cluster.today(now=request_time())
     over = max((period.to_on for period in row.periods), default=today)
     lapses = memberships.lapses_on(row.periods, today=today, grace=cluster.grace())
-    lapsed = status is MembershipStatus.LAPSED
+    lapsed, terms = status is MembershipStatus.LAPSED, terms_queries.terms()
     return {
+        "terms": terms,
         "today": today,
         "soon_over": over if today < over <= today + memberships.RENEWAL_NOTICE else None,
         "since": min((period.from_on for period in row.periods), default=None),
         "lapses_on": lapses,
         "was_suspended_lately": memberships.has_suspension_to_take_back(row, today=today),
         "entered": memberships.period_to_take_back(row.periods, today=today, now=request_time()),
-        "back_until": lapsed and months_after(lapses, terms_queries.terms().reinstatement_months),
+        "back_until": lapsed and months_after(lapses, terms.reinstatement_months),
         "used": benefits.ledger(row, request.args.get("mark")),
         "exclusion": exclusions.waiting_exclusion(row, actor=current_actor()),
     }

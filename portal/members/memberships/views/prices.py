@@ -12,10 +12,25 @@ from portal.members.memberships.queries import prices as prices_queries
 from portal.members.memberships.queries import tiers
 from portal.members.memberships.rules import applications
 from portal.members.memberships.service import prices as prices_service
-from portal.models import MembershipTier, TierPrice
+from portal.models import MembershipTier, PriceBand, TierPrice
+from portal.platform import language
 from portal.platform.cluster import today
 from portal.web.access import allows, current_actor, request_time, signed_in
 from portal.web.forms.form import Form
+
+
+def warn_of_gap(row: TierPrice) -> None:
+    """Say that nothing follows a price that ends: the one before it does not come back."""
+    alike = (
+        each
+        for each in prices_queries.prices_of(row.tier_id)
+        if each.band in {row.band, PriceBand.ANY}
+    )
+    if row.to_on and not any(applications.in_force(each, today=row.to_on) for each in alike):
+        text = _(
+            "From %(day)s no price holds. Add the one that follows.", day=language.day(row.to_on)
+        )
+        flash(text, "warning")
 
 
 @bp.route("/admin/tiers/<uuid:id>/prices", methods=["GET", "POST"])
@@ -29,8 +44,9 @@ def tier_prices(tier: MembershipTier, form: PriceForm) -> ResponseReturnValue:
         new = {row.id for row in prices if applications.is_new_price(row, today=day)}
         shown = {"tier": tier, "prices": prices, "in_force": now, "new": new, "day": day}
         return form.page("members/applications/prices.html", **shown)
-    prices_service.add_price(tier, form.terms(), actor=current_actor(), now=request_time())
+    row = prices_service.add_price(tier, form.terms(), actor=current_actor(), now=request_time())
     flash(_("The price is set."))
+    warn_of_gap(row)
     return redirect(url_for(".tier_prices", id=tier.id))
 
 

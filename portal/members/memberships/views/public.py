@@ -8,6 +8,7 @@ from flask.typing import ResponseReturnValue
 
 from portal.members.blueprint import bp
 from portal.members.memberships.queries import prices as prices_queries
+from portal.members.memberships.queries import terms as terms_queries
 from portal.members.memberships.rules import applications
 from portal.models import PriceBand, SizeClass, TierPrice
 from portal.platform.cluster import today
@@ -25,6 +26,7 @@ def join() -> ResponseReturnValue:
     return render_template(
         "members/applications/join.html",
         promise=prices_queries.promise(),
+        terms=terms_queries.terms(),
         tiers=offers.tiers,
         benefits=offers.benefits,
         prices={id: price_text(offers.prices.get(id, ()), size, day=day) for id in ids},
@@ -40,19 +42,19 @@ def read_size(typed: str) -> SizeClass | None:
 
 def price_text(
     prices: Sequence[TierPrice], size: SizeClass | None, *, day: date
-) -> dict[str, list[TierPrice]]:
-    """Return what to say of the prices of a kind: those in force for a size, and what comes."""
-    now = [row for row in prices if applications.in_force(row, today=day)]
-    coming = sorted((row for row in prices if row.from_on > day), key=lambda row: row.from_on)
+) -> dict[str, Sequence[object]]:
+    """Return the prices of a kind in force for a size, and those to come with their day."""
     if size is None:
-        order = {row.band: row for row in now}
-        return {
-            "now": sort_by_size(order),
-            "coming": sort_by_size({row.band: row for row in reversed(coming)}),
-        }
+        now = {row.band: row for row in prices if applications.in_force(row, today=day)}
+        latest_first = sorted(prices, key=lambda row: row.from_on, reverse=True)
+        coming = sort_by_size({row.band: row for row in latest_first if row.from_on > day})
+        return {"now": sort_by_size(now), "coming": [(row.from_on, row) for row in coming]}
     price = applications.price_for(prices, size, today=day)
-    later = (applications.price_for(prices, size, today=row.from_on) for row in coming)
-    changes = [row for row in later if row and row is not price]
+    days = sorted(
+        {each for row in prices for each in (row.from_on, row.to_on) if each and each > day}
+    )
+    later = ((each, applications.price_for(prices, size, today=each)) for each in days)
+    changes = [(each, row) for each, row in later if row and row is not price]
     return {"now": [price] if price else [], "coming": changes[:1]}
 
 

@@ -4,7 +4,7 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from portal.models import EndReason
+from portal.models import EndReason, VotesCounted
 
 
 @pytest.mark.parametrize(
@@ -18,6 +18,7 @@ from portal.models import EndReason
 def test_votes_and_places_stand_on_the_page_of_a_membership(
     browser, make, member, gold, at, period, votes, people, told
 ):
+    make.MembershipTerms(votes_counted=VotesCounted.BY_TIER)
     at(datetime(2026, 5, 1, 12, tzinfo=UTC))
     gold.votes, gold.seats = votes, people
     row = member(period, tier=gold)
