@@ -85,6 +85,8 @@ def bring_set(
     )  # fmt: skip
     for position, planned in enumerate(plan(rows), start=1):
         indicator = make_indicator(planned, language=words.language)
+        if not words.official:
+            lower_to_aim(indicator)
         indicator.position, indicator.created_at = position, now
         brought.indicators.append(indicator)
     db.session.add(brought)
@@ -111,6 +113,13 @@ def make_indicator(planned: PlannedIndicator, *, language: str) -> Indicator:
         is_bare = row.minimum is not None and BARE_NUMBER.fullmatch(row.wanted) is not None
         indicator.at_most = before.at_most and is_bare
     return indicator
+
+
+def lower_to_aim(indicator: Indicator) -> None:
+    """Make the minimum of a sheet that is not official an aim of our own, which fails nothing."""
+    if indicator.minimum is not None and not indicator.at_most:  # an aim has no upper limit
+        indicator.aim = indicator.minimum
+    indicator.minimum, indicator.unread, indicator.at_most = None, "", False
 
 
 def remove_set(own: IndicatorSet, *, actor: Actor, now: datetime) -> None:

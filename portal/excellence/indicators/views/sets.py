@@ -12,6 +12,8 @@ from portal.excellence.indicators.service import sets as service
 from portal.excellence.indicators.service.plans import plan
 from portal.excellence.indicators.views.blueprint import bp
 from portal.models import Indicator, IndicatorSet
+from portal.platform import language
+from portal.platform.cluster import today
 from portal.web.access import allows, current_actor, request_time, signed_in
 from portal.web.forms.form import Form
 
@@ -37,6 +39,14 @@ def bring_set(form: SetForm) -> ResponseReturnValue:
         return form.page("excellence/indicators/bring_set.html", planned=planned)
     words, key = form.words(), form.key.data
     service.bring_set(words, form.indicators, key=key, actor=current_actor(), now=request_time())
+    if words.valid_from > today(now=request_time()):
+        flash(
+            _(
+                "The indicators are here. They count from %(day)s.",
+                day=language.day(words.valid_from),
+            )
+        )
+        return redirect(url_for(".sets"))
     flash(_("The indicators are here. Values follow in a minute."))
     return redirect(url_for(".index"))
 
