@@ -284,9 +284,11 @@ class AppointForm(SuccessorForm):
         return form
 
     def validate_deputy_of_id(self, field: Field) -> None:
-        """Refuse to make a mere stand-in of a deputy chair, who has a seat of their own."""
-        if field.data and self.role.data is SeatRole.VICE_CHAIR:
-            raise ValidationError(_("A deputy chair has a seat of their own. Choose “Nobody”."))
+        """Refuse to make a mere stand-in of whoever chairs the body."""
+        if field.data and self.role.data in {SeatRole.CHAIR, SeatRole.VICE_CHAIR}:
+            raise ValidationError(
+                _("A chair or deputy chair has a seat of their own. Choose “Nobody”.")
+            )
 
     def terms(self) -> SeatTerms:
         """Return what they are, for whom, and for how long."""

@@ -21,7 +21,7 @@ from portal.platform import signals
 
 #: The fields copied to a deputy's new seat when the principal seat changes hands.
 KEPT_BY_DEPUTIES = (
-    "body_id", "person_id", "organisation_id", "role", "votes", "ends_at", "appointed_by_id",
+    "body_id", "person_id", "organisation_id", "role", "ends_at", "appointed_by_id",
     "rules_id", "rules_accepted_at",
 )  # fmt: skip
 
@@ -74,12 +74,17 @@ def follow_principal(deputy: BodySeat, *, now: datetime) -> None:
 
 
 def stand_in_for(following: BodySeat, deputy: BodySeat, *, now: datetime) -> BodySeat:
-    """Replace the seat of a deputy when another has the one for which they stand in; return it."""
-    begins = following.starts_at
+    """Replace the seat of a deputy when another has the one for which they stand in; return it.
+
+    Where that gains or loses its vote, so does the deputy.
+    """
+    begins, before = following.starts_at, deputy.deputy_of
+    votes = following.votes if before and before.votes != following.votes else deputy.votes
     if deputy.starts_at >= begins:
+        deputy.votes = votes
         deputy.deputy_of_id, deputy.deputy_of = following.id, following
         return deputy
-    terms = {name: getattr(deputy, name) for name in KEPT_BY_DEPUTIES}
+    terms = {name: getattr(deputy, name) for name in KEPT_BY_DEPUTIES} | {"votes": votes}
     deputy.ends_at, deputy.reason = begins, HANDED_ON
     db.session.flush()
     new = BodySeat(**terms, starts_at=begins, deputy_of_id=following.id, created_at=now)

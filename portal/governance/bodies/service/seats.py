@@ -63,6 +63,7 @@ TERM_OVER, IS_NEWS = "body_seat.over", timedelta(days=30)
 HAS_THE_ROLE = ("role", "deputy_of_id")
 IS_THE_SAME = (*HAS_THE_ROLE, "organisation_id", "votes")
 ACCEPTED = Sentence(N_("You have accepted these rules."))
+NOT_ASKED = Sentence(N_("Your seat counts without these rules."))
 OVER = Sentence(N_("This seat has ended already."))
 NOT_YET = N_("The seat of %(name)s begins on %(day)s. Choose that day or a later one.")
 CLOSED = Sentence(N_("This account is closed."))
@@ -420,7 +421,9 @@ def why_nothing_to_accept(seat: BodySeat, *, now: datetime) -> Sentence | None:
     """Say why the holder of a seat need not accept the rules on competition, if they need not."""
     if seat.ends_at is not None and seat.ends_at <= max(now, seat.starts_at):
         return OVER
-    return ACCEPTED if seat.rules_id else None
+    if seat.rules_id:
+        return ACCEPTED
+    return None if seat.body.rivals else NOT_ASKED
 
 
 def accept_rules(seat: BodySeat, revision_id: UUID | None, *, actor: Actor, now: datetime) -> None:

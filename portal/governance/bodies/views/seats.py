@@ -11,6 +11,7 @@ from portal.governance.bodies.queries import bodies, seats
 from portal.governance.bodies.rules import is_past
 from portal.governance.bodies.service import seats as service
 from portal.governance.bodies.service import wrong_terms
+from portal.governance.bodies.service.deputies import continuations
 from portal.models import Body, BodySeat
 from portal.platform.language import translate_sentence
 from portal.web.access import allows, current_actor, request_time
@@ -89,6 +90,8 @@ def accept_rules(seat: BodySeat, form: RulesForm) -> ResponseReturnValue:
     """Read the rules on competition and accept them."""
     now = request_time()
     if not form.accepted:
+        if is_past(seat, now=now) and (later := continuations(seat)):
+            return redirect(url_for(".accept_rules", id=later[0].id))
         closed = service.why_nothing_to_accept(seat, now=now)
         return form.page("governance/bodies/rules.html", seat=seat, closed=closed)
     service.accept_rules(seat, form.shown.version, actor=current_actor(), now=now)

@@ -20,10 +20,21 @@ def test_an_observer_and_their_deputy_get_no_vote(office, make, session):
     assert "Ordinary member · without a vote" in " ".join(page.main.text.split())
 
 
-def test_a_deputy_chair_is_no_mere_stand_in(office, make):
-    chair = make.BodySeat(body=make.Body(), role=SeatRole.CHAIR)
-    answers = {"email": make.Person().email, "role": "vice_chair", "deputy_of_id": str(chair.id)}
-    page = office.fill("governance.appoint", answers, slug=chair.body.slug, expect=422)
+@pytest.mark.parametrize(("was", "becomes"), [("member", "observer"), ("observer", "member")])
+def test_a_deputy_gains_and_loses_the_vote_with_their_member(office, make, session, was, becomes):
+    board, person, deputy = make.Body(), make.Person(), make.Person()
+    office.fill("governance.appoint", {"email": person.email, "role": was}, slug=board.slug)
+    stands_in = {"email": deputy.email, "deputy_of_id": str(seats(session)[0].id)}
+    office.fill("governance.appoint", stands_in, slug=board.slug)
+    office.fill("governance.appoint", {"email": person.email, "role": becomes}, slug=board.slug)
+    assert seats(session, person_id=deputy.id)[-1].votes is (becomes == "member")
+
+
+@pytest.mark.parametrize("role", ["chair", "vice_chair"])
+def test_who_chairs_is_no_mere_stand_in(office, make, role):
+    seat = make.BodySeat(body=make.Body())
+    answers = {"email": make.Person().email, "role": role, "deputy_of_id": str(seat.id)}
+    page = office.fill("governance.appoint", answers, slug=seat.body.slug, expect=422)
     assert "a seat of their own" in page.select_one("#deputy_of_id-error").text
 
 
@@ -70,3 +81,21 @@ def test_the_rules_are_not_asked_for_twice(office, make, session):
     page = office.get("governance.accept_rules", id=seat.id).main
     assert "You have accepted these rules." in page.text
     assert not page.select("form")
+
+
+def test_a_deputys_link_to_the_rules_outlasts_their_member(office, make, session):
+    seat, deputy = make.BodySeat(body=make.Body(**GROUP)), make.Person()
+    office.fill("governance.edit_body", {"rivals": "y"}, slug=seat.body.slug)
+    stands_in = {"email": deputy.email, "deputy_of_id": str(seat.id)}
+    office.fill("governance.appoint", stands_in, slug=seat.body.slug)
+    office.fill("governance.hand_on_seat", {"email": make.Person().email}, id=seat.id)
+    first, second = seats(session, person_id=deputy.id)
+    office.sign_in(deputy)
+    office.get("governance.accept_rules", id=first.id, expect=302)
+    assert office.response.location == office.address("governance.accept_rules", id=second.id)
+
+
+def test_the_rules_are_not_asked_for_where_no_competitors_sit(browser, make):
+    seat = make.BodySeat(body=make.Body(**GROUP))
+    browser.sign_in(seat.person)
+    assert "counts without these rules" in browser.get("governance.accept_rules", id=seat.id).text
