@@ -219,8 +219,7 @@ def explain_number(number: ReportNumber) -> str:
     """Return what a number means."""
     if not number.name:
         return translate(NUMBERS[number.key][1])
-    # A stored report can have closed companies in its average, and says so.
-    compared = SHARE if number.unit == "percent" and not number.closed else FIGURE
+    compared = SHARE if number.omits_closed else FIGURE
     counted = translate(ADDED_FIGURE if number.before is None else compared)
     return f"{counted} {translate(AVERAGED)}" if number.unit == "percent" else counted
 

@@ -67,6 +67,8 @@ from portal.programmes.rules.register_figures import TURNOVER, accounts_year
 
 First, Last, Start, Told = (aliased(FigureRequest) for _ in range(4))
 EarlierPlace = aliased(Participation)
+#: Where two cohorts ask about one day, a company often answers only one of them.
+ANSWERED_FIRST = FigureRequest.answered_at.is_(None)
 
 
 def select_companies(scope: Scope, *, actor: Actor) -> Subquery:
@@ -105,14 +107,14 @@ def is_due(today: date) -> ColumnElement[bool]:
 
 def earliest(requests: Select[UUID]) -> ScalarSelect[UUID]:
     """Take the first of some requests."""
-    return requests.order_by(FigureRequest.as_of, FigureRequest.id).limit(1).scalar_subquery()
+    forwards = requests.order_by(FigureRequest.as_of, ANSWERED_FIRST, FigureRequest.id)
+    return forwards.limit(1).scalar_subquery()
 
 
 def newest(requests: Select[UUID]) -> ScalarSelect[UUID]:
-    """Take the last of some requests; where two cohorts asked about one day, one with an answer."""
-    is_unanswered = FigureRequest.answered_at.is_(None)
+    """Take the last of some requests."""
     backwards = requests.order_by(
-        FigureRequest.as_of.desc(), is_unanswered, FigureRequest.id.desc()
+        FigureRequest.as_of.desc(), ANSWERED_FIRST, FigureRequest.id.desc()
     )
     return backwards.limit(1).scalar_subquery()
 
@@ -153,7 +155,8 @@ def select_comparable_requests(scope: Scope, company: FromClause, *, until: date
     """Select the requests to a company, up to a day, that count for the enclosing figure.
 
     A figure that adds up would count twice where two cohorts ask about the same months: once the
-    company has started in another cohort, only the requests of that one after its start count.
+    company has started in another cohort, only the requests of that one after its start count. One
+    that it left by its first day asks nothing more, and takes nothing over.
     """
     requests = select_requests(scope, company).where(FigureRequest.as_of <= until)
     if isinstance(scope, Cohort):
@@ -166,6 +169,7 @@ def select_comparable_requests(scope: Scope, company: FromClause, *, until: date
         .where(
             Participation.organisation_id == FigureRequest.organisation_id,
             Participation.id.in_(places.correlate_except(Participation)),
+            or_(Participation.left_on.is_(None), Participation.left_on > began),
             tuple_(began, Participation.id) < tuple_(FigureRequest.as_of, own),
         )
         .order_by(began.desc(), Participation.id.desc())

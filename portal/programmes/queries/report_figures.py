@@ -81,6 +81,7 @@ def report_number(
         public=False,
         checks_ends=True,
         recalls_closed=True,
+        omits_closed=figure.is_share,
     )
 
 

@@ -24,7 +24,8 @@ class ReportNumber:
     each a total of their own, and a public total that `hides_zeros` takes its empty parts along
     where they would give another away; reports that were handed over without stay as they were.
     Everybody knows that the companies that are `closed` bring 0, so they hide nobody; with
-    `recalls_closed` nor do those of the reports that were handed over before.
+    `recalls_closed` nor do those of the reports that were handed over before. An average that
+    `omits_closed` has none of them.
     `told` and `start_told` say what the funder read, once the shares cannot decide that any more.
     """
 
@@ -41,6 +42,7 @@ class ReportNumber:
     checks_ends: bool = False
     recalls_closed: bool = False
     hides_zeros: bool = False
+    omits_closed: bool = False
     told: bool | None = None
     start_told: bool | None = None
 

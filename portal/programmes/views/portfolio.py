@@ -152,6 +152,8 @@ def remarks(
 
 def counts(value: queries.Value, figure: Figure, fate: CompanyFate | None) -> bool:
     """Tell whether the sums of the pages hold a value as it stands in the file."""
+    if figure.is_share and fate is CompanyFate.CLOSED:
+        return False
     return value_of(FigureAnswer(value.valid, fate), figure.total) == value.hundredths
 
 

@@ -231,3 +231,27 @@ def test_of_two_requests_about_one_day_the_answered_one_counts(
     later(2027, 9, 29)
     run_jobs()
     assert "2 → 9" in portfolio()
+
+
+@pytest.mark.parametrize("answered", [0, 1])
+def test_of_two_starts_on_one_day_the_answered_one_counts(
+    place, join, tell, run_jobs, portfolio, answered
+):
+    run_jobs()
+    second = join(date(2026, 3, 2), date(2026, 10, 1), ParticipationState.ACTIVE)
+    tell([place, second][answered], date(2026, 3, 2), employees=2, grants_raised=0)
+    tell(place, date(2026, 8, 31), employees=5, grants_raised=0)
+    assert "2 → 5 jobs" in portfolio()
+
+
+def test_a_place_that_was_left_on_its_first_day_hides_no_grants(
+    browser, team, place, join, tell, portfolio
+):
+    tell(place, date(2026, 3, 2), employees=2, grants_raised=0)
+    tell(place, date(2026, 8, 31), employees=3, grants_raised=100_000)
+    place.state, place.left_on = ParticipationState.GRADUATED, date(2026, 8, 31)
+    second = join(date(2027, 3, 1), date(2027, 8, 1), ParticipationState.ACTIVE)
+    browser.sign_in(team, now=clock.now())
+    browser.fill("programmes.end_participation", {"reason": "No time."}, id=second.id)
+    tell(place, date(2027, 8, 31), employees=5, grants_raised=700_000)
+    assert "NOK 800,000" in portfolio()
