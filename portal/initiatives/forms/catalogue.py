@@ -98,16 +98,18 @@ class ItemForm(Form):
             )
         if self.audience.data is HelpAudience.TIERS and not field.data:
             raise ValidationError(_("Choose at least one."))
+        if field.data and HelpAudience.TIERS not in (self.audience.data, self.audience.object_data):
+            raise ValidationError(
+                _(
+                    "These ticks do nothing as it stands. Change “Who may ask for it?”, or take "
+                    "them away."
+                )
+            )
 
     def validate_worth_ore(self, field: Field) -> None:
         """Require a value where there is a legal basis for it."""
         if self.scheme.data and not field.data:
             raise ValidationError(_("Write what one is worth, or choose no legal basis."))
-        if field.data and field.data <= (self.price_ore.data or 0):
-            raise ValidationError(
-                _("That is no more than its price, so it is no aid. Leave this empty, and choose"
-                  " no legal basis.")
-            )  # fmt: skip
 
     def validate_scheme(self, field: Field) -> None:
         """Require a legal basis where there is a value."""
@@ -141,6 +143,15 @@ class NewItemForm(ItemForm):
         form = cls()
         form.offer_choices()
         return form
+
+    def validate_worth_ore(self, field: Field) -> None:
+        """Refuse aid that is none. An older item keeps its value for requests at its old price."""
+        super().validate_worth_ore(field)
+        if field.data and field.data <= (self.price_ore.data or 0):
+            raise ValidationError(
+                _("That is no more than its price, so it is no aid. Leave this empty, and choose"
+                  " no legal basis.")
+            )  # fmt: skip
 
 
 class EditItemForm(Edited, ItemForm):

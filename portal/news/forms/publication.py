@@ -94,6 +94,17 @@ class DetailsFields(Form):
         if self.audience.data is Audience.PUBLIC and field.data and field.data != field.object_data:
             raise StopValidation(_("It is for everybody as it stands. Choose one kind of membership"
                                    " under “For whom”, or none here."))  # fmt: skip
+        if (
+            self.audience.data is not Audience.TIER
+            and field.data
+            and field.data != field.object_data
+        ):
+            raise StopValidation(
+                _(
+                    "This does nothing as it stands. Choose one kind of membership under “For "
+                    "whom”, or none here."
+                )
+            )
 
     def validate_members(self, field: Prose) -> None:
         """Find every member that is named."""

@@ -4,7 +4,7 @@ from typing import Any, Self
 
 from flask import request
 from flask_babel import lazy_gettext as _
-from wtforms import SelectField
+from wtforms import SelectField, ValidationError
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, NumberRange, Optional
 
@@ -160,6 +160,12 @@ class CriterionForm(Form):
     )  # fmt: skip
     at_least = WholeField(_("At least"), validators=[Optional(), BOUND])
     at_most = WholeField(_("At most"), validators=[Optional(), BOUND])
+
+    def validate_measure(self, field: SelectField) -> None:
+        """Refuse limits of nothing, unless the term is just losing its number."""
+        has_limits = self.at_least.data is not None or self.at_most.data is not None
+        if has_limits and not (field.data or field.object_data):
+            raise ValidationError(_("Choose what the limits are of, or empty them."))
 
     def limits(self) -> Limits:
         """Return within which numbers an applicant must be."""

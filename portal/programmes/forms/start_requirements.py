@@ -24,7 +24,7 @@ def rule_field(description: str = "") -> SelectField:
         _("What do companies owe?"),
         description=description,
         coerce=WordField(StartRule),
-        choices=lambda: choices(StartRule),
+        choices=lambda: choices(StartRule, ask=_("Choose")),
         validators=[InputRequired(_("Choose one."))],
     )
 

@@ -218,13 +218,9 @@ class StepOutForm(BlankForm):
             del form.person_id, form.address
             return form
         seated = [SelectChoice(person.id, person.name) for person in people_at(item.meeting)]
-        if of_members(item.meeting):  # whose people are too many for a list
-            form.person_id.choices = [SelectChoice("", _("Choose somebody")), *seated]
-            return form
-        del form.address
-        form.person_id.choices = seated
-        if not form.is_submitted():
-            form.person_id.data = actor.id
+        form.person_id.choices = [SelectChoice("", _("Choose somebody")), *seated]
+        if not of_members(item.meeting):  # the assembly's people are too many for a list
+            del form.address
         return form
 
     def validate_person_id(self, field: SelectField) -> None:

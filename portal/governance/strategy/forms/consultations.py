@@ -173,8 +173,14 @@ class QuestionForm(Form):
         both = zip_longest(english, norwegian, fillvalue="")
         return [{"en": en or nb, "nb": nb or en} for en, nb in both]
 
-    def validate_options_en(self, _field: Prose) -> None:
+    def validate_options_en(self, field: Prose) -> None:
         """Require something to choose from, and the same in both languages."""
+        kinds, has_options = (
+            (self.kind.data, self.kind.object_data),
+            field.data or self.options_nb.data,
+        )
+        if has_options and ConsultationQuestionKind.CHOICE not in kinds:
+            raise ValidationError(_("Only a choice has options. Make it one, or empty them."))
         if self.kind.data is not ConsultationQuestionKind.CHOICE:
             return
         if not 2 <= len(self.options()) <= MOST_OPTIONS:

@@ -88,7 +88,10 @@ class BallotFields(ReplacementMixin, Form):
     quorum_percent = WholeField(
         _("Quorum"),
         default=0,
-        description=_("So much of all votes must be cast for the result to count."),
+        description=_(
+            "So much of all votes must be cast for the result to count. The quorum of the "
+            "assembly’s meetings does not hold here."
+        ),
         validators=[
             InputRequired(_("Write a number.")),
             NumberRange(0, 100, message=_("Write a number from 0 to 100.")),

@@ -164,10 +164,10 @@ def assembly() -> Body | None:
 
 
 def elected_bodies() -> Sequence[Body]:
-    """Return the bodies to which members can elect somebody."""
+    """Return the bodies to which members can elect somebody, the board first."""
     rows = select(Body).where(Body.kind != BodyKind.ASSEMBLY, Body.dissolved_on.is_(None))
     bodies = db.session.scalars(rows.order_by(Body.id))
-    return sorted(bodies, key=lambda body: (body.kind.value, by_name(body)))
+    return sorted(bodies, key=lambda body: (list(BodyKind).index(body.kind), by_name(body)))
 
 
 def live_seats(body_id: UUID, person_id: UUID, *, now: datetime) -> Sequence[BodySeat]:

@@ -1,0 +1,66 @@
+"""What somebody types is not dropped because another field kept its default."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import Ballot, BodyKind, HelpAudience, InitiativeRole, Recusal, StartRequirement
+from tests.factories.base import days
+
+
+@pytest.mark.parametrize(
+    ("was", "status"), [(HelpAudience.MEMBERS, 422), (HelpAudience.TIERS, 302)]
+)
+def test_kinds_of_membership_are_ticked_only_for_an_offer_to_some(browser, make, was, status):
+    lead, gold = make.InitiativePerson(role=InitiativeRole.LEAD), make.MembershipTier()
+    item = make.CatalogueItem(initiative=lead.initiative, audience=was)
+    browser.sign_in(lead.person)
+    answers = {"audience": "members", "tier_ids": [str(gold.id)]}
+    browser.fill("initiatives.edit_item", answers, id=item.id, expect=status)
+
+
+def test_news_for_all_members_takes_no_kind_of_membership(browser, make):
+    browser.sign_in(make.staff("editor"))
+    answers = {"audience": "members", "tier_id": str(make.MembershipTier().id)}
+    page = browser.fill("news.edit_details", answers, id=make.Article().id, expect=422)
+    assert "does nothing" in page.select_one("#tier_id-error").text
+
+
+def test_a_limit_is_of_something(browser, make):
+    browser.sign_in(make.staff("programmes"))
+    call, term = make.Call(draft=True), {"text_en": "A small company", "at_most": "49"}
+    page = browser.fill("programmes.criteria", term, id=call.id, expect=422)
+    assert "what the limits are of" in page.select_one("#measure-error").text
+
+
+def test_options_belong_to_a_choice(browser, make):
+    browser.sign_in(make.staff("membership"))
+    draft, question = make.Consultation(state="draft"), {"label_en": "Where?", "options_nb": "A\nB"}
+    page = browser.fill("governance.add_consultation_question", question, id=draft.id, expect=422)
+    assert "Only a choice has options" in page.select_one("#options_en-error").text
+
+
+def test_a_requirement_in_own_words_is_not_the_signed_agreement(browser, session, make):
+    browser.sign_in(make.staff("programmes"))
+    own = {"title_en": "Proof of insurance"}
+    browser.fill("programmes.start_requirements", own, id=make.Programme().id, expect=422)
+    assert not session.scalars(select(StartRequirement).filter_by(**own)).all()
+
+
+def test_an_election_is_to_the_board_unless_another_body_is_chosen(browser, session, make):
+    make.Body(kind=BodyKind.ASSEMBLY)
+    make.Body(kind=BodyKind.ADVISORY_BOARD)
+    board = make.Body(kind=BodyKind.BOARD)
+    browser.sign_in(make.staff("membership"))
+    times = {"opens_at": f"{days(1):%Y-%m-%dT%H:%M}", "closes_at": f"{days(9):%Y-%m-%dT%H:%M}"}
+    election = {"title_en": "Election", "record_on": f"{days(0):%Y-%m-%d}"}
+    browser.fill("governance.new_election", election | times)
+    assert session.scalars(select(Ballot)).one().seats_body_id == board.id
+
+
+def test_nobody_steps_out_who_was_not_chosen(browser, session, make):
+    board = make.BodySeat(body=make.Body()).body
+    item = make.AgendaItem(meeting=make.BodyMeeting(body=board))
+    browser.sign_in(make.staff("membership"))
+    page = browser.fill("governance.step_out", {"reason": "Owns shares"}, id=item.id, expect=422)
+    assert "Choose who steps out" in page.select_one("#person_id-error").text
+    assert not session.scalars(select(Recusal)).all()
