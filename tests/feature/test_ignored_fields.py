@@ -64,3 +64,21 @@ def test_nobody_steps_out_who_was_not_chosen(browser, session, make):
     page = browser.fill("governance.step_out", {"reason": "Owns shares"}, id=item.id, expect=422)
     assert "Choose who steps out" in page.select_one("#person_id-error").text
     assert not session.scalars(select(Recusal)).all()
+
+
+def test_a_new_kind_of_membership_is_the_last_and_none_is_chosen_for_a_new_member(browser, make):
+    make.MembershipTier(code="gold", rank=1)
+    make.MembershipTier(code="basic", rank=2)
+    browser.sign_in(make.staff("membership"))
+    assert browser.get("members.new_tier").select_one("#rank")["value"] == "3"
+    page = browser.fill("members.start_membership", slug=make.Organisation().slug, expect=422)
+    assert "Choose a kind" in page.select_one("#tier-error").text
+
+
+def test_registration_that_closes_at_the_start_follows_the_start_of_a_draft(browser, make):
+    begins = days(30).replace(hour=9, minute=0, second=0, microsecond=0)
+    draft = make.Event(draft=True, starts_at=begins, registration_closes_at=begins)
+    browser.sign_in(make.staff("events"))
+    later = {"starts_at": f"{days(60):%Y-%m-%d}T09:00", "ends_at": f"{days(61):%Y-%m-%d}T09:00"}
+    browser.fill("events.edit_event", later, slug=draft.slug)
+    assert draft.registration_closes_at == draft.starts_at > begins

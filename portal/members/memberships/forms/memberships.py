@@ -27,6 +27,11 @@ def day_field(label: Label, *validators: Validator, **more: object) -> DayField:
     return DayField(label, [*validators] or [InputRequired(_("Choose a day."))], **more)
 
 
+def rank_of_newest() -> int:
+    """Propose the last place for a new kind: the first one reads what is for any of the others."""
+    return min(max((tier.rank for tier in cluster.tiers()), default=0) + 1, 99)
+
+
 class PeriodForm(Form):
     """A period of membership in a tier."""
 
@@ -45,16 +50,16 @@ class PeriodForm(Form):
     def about(cls, subject: Organisation | Membership) -> Self:
         """Offer the tiers, and to a member the period that comes next in its own."""
         form = cls()
-        form.every_tier = {str(tier.id): tier for tier in cluster.tiers()}
-        form.tier.choices = [
-            SelectChoice(id, localized_text(tier, "name")) for id, tier in form.every_tier.items()
+        tiers = [
+            SelectChoice(str(each.id), localized_text(each, "name")) for each in cluster.tiers()
         ]
+        form.tier.choices = tiers if len(tiers) < 2 else [SelectChoice("", _("Choose")), *tiers]
         if not form.is_submitted():
             periods = subject.periods if isinstance(subject, Membership) else ()
             begins = max((p.to_on for p in periods), default=cluster.today(now=request_time()))
             form.from_on.data = begins
             form.tier.data = next((str(p.tier_id) for p in periods if p.to_on == begins), None)
-            if isinstance(subject, Membership) and form.tier.data in form.every_tier:
+            if isinstance(subject, Membership) and form.tier.data in {t.value for t in tiers}:
                 form.to_on.data = form.chosen_end(subject.ends_on)
         return form
 
@@ -77,8 +82,8 @@ class EndMembershipForm(Form):
     ends_on = day_field(
         _("First day without membership"),
         description=_(
-            "It counts until the day before. The member gets an e-mail on this day alone: if it is"
-            " not today, tell them yourself."
+            "It counts until the day before. The member gets an e-mail on this day alone, and"
+            " none if it has lapsed. If it is not today, tell them yourself."
         ),
     )
     reason = SelectField(
@@ -143,7 +148,7 @@ class TierForm(Form):
     rank = WholeField(
         _("Place in the list"),
         [InputRequired(_("Write a number.")), NumberRange(min=1, max=99)],
-        default=1,
+        default=rank_of_newest,
         description=_(
             "1 is the highest. Members read the news for every kind in the same place or further"
             " down, also what is published already."

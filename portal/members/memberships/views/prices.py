@@ -12,7 +12,7 @@ from portal.members.memberships.queries import prices as prices_queries
 from portal.members.memberships.queries import tiers
 from portal.members.memberships.rules import applications
 from portal.members.memberships.service import prices as prices_service
-from portal.models import MembershipTier, PriceBand, TierPrice
+from portal.models import MembershipTier, PriceBand, SizeClass, TierPrice
 from portal.platform import language
 from portal.platform.cluster import today
 from portal.web.access import allows, current_actor, request_time, signed_in
@@ -21,15 +21,10 @@ from portal.web.forms.form import Form
 
 def warn_of_gap(row: TierPrice) -> None:
     """Say that nothing follows a price that ends: the one before it does not come back."""
-    alike = (
-        each
-        for each in prices_queries.prices_of(row.tier_id)
-        if each.band in {row.band, PriceBand.ANY}
-    )
-    if row.to_on and not any(applications.in_force(each, today=row.to_on) for each in alike):
-        text = _(
-            "From %(day)s no price holds. Add the one that follows.", day=language.day(row.to_on)
-        )
+    prices, day = prices_queries.prices_of(row.tier_id), row.to_on
+    sizes = (size for size in SizeClass if row.band in {PriceBand.of(size.value), PriceBand.ANY})
+    if day and not all(applications.price_for(prices, size, today=day) for size in sizes):
+        text = _("From %(day)s no price holds. Add the one that follows.", day=language.day(day))
         flash(text, "warning")
 
 

@@ -40,12 +40,14 @@ class FactsFields:
     size = SelectField(
         _("How many people work there?"),
         [InputRequired(_("Choose one."))],
-        choices=choices(SizeClass),
+        choices=choices(SizeClass, ask=_("Choose")),
         coerce=WordField(SizeClass),
     )
     place = line_field(_("Town"), most=80)
     address = line_field(
-        _("Address"), most=200, description=_("Where post reaches you. Only staff see it.")
+        _("Address"),
+        most=200,
+        description=_("Where post reaches you. Only your own people and our staff see it."),
     )
     website = URLField(
         _("Website"),

@@ -17,7 +17,7 @@ from portal.members.organisations.forms.facts import FactsFields
 from portal.members.organisations.queries.staff_organisations import organisations_alike
 from portal.members.organisations.rules import organisations as organisations_rules
 from portal.members.organisations.service import organisations as organisations_service
-from portal.models import NumberKind, Organisation, SizeClass
+from portal.models import NumberKind, Organisation
 from portal.platform import language
 from portal.platform.auth.who import current_actor
 from portal.platform.language import translate_sentence
@@ -178,8 +178,6 @@ class OrganisationForm(Edited, FactsFields, Form):
         form = cls.prefill(organisation, tag_keys)
         if form.edited_version.data is None:
             form.edited_version.data = organisation.version
-        if organisation.size is None:
-            form.size.choices = choices(SizeClass, ask=_("Choose"))
         form.offer_tags()
         return form
 
