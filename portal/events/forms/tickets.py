@@ -87,7 +87,10 @@ class TicketForm(Form):
     vat_code = SelectField(_("Value added tax"), coerce=WordField(VatCode))
     needs_purchase_reference = BooleanField(
         _("Insist on a purchase reference"),
-        description=_("It stands on the invoice. Where there is a price we ask for one anyway."),
+        description=_(
+            "Only for a ticket with a price. It stands on the invoice; without this tick it "
+            "may be left out."
+        ),
     )
     max_per_organisation = WholeField(
         _("Most of these for one organisation"),

@@ -339,7 +339,8 @@ def new_ticket(
 
 def passes_approval(delegate: Delegate, ticket: TicketType) -> bool:
     """Tell whether a ticket would give somebody a scarce place, or aid, that nobody approved."""
-    if not (delegate.event.needs_approval and delegate.state is DelegateState.CONFIRMED):
+    asks_staff = rules.asks_staff(delegate.event, delegate.organisation)
+    if not (asks_staff and delegate.state is DelegateState.CONFIRMED):
         return False
     other_places = set(ticket.quotas) - set(delegate.ticket.quotas)
     return bool(ticket.aid_ore) or any(quota.size is not None for quota in other_places)

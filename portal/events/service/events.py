@@ -1,7 +1,7 @@
 """What staff do with an event, from its draft to its end."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from datetime import datetime, timedelta
 from uuid import UUID
 from zoneinfo import ZoneInfo
@@ -161,6 +161,7 @@ def edit_event(
     require_version(event, version, theirs=saved_answers(event, terms.columns()))
     if reason := rules.why_not_editable(event, now=now):
         raise Refused(reason)
+    terms = with_following_deadline(event, terms)
     check_dates(terms)
     check_audience(terms, event)
     for name in WHEN_AND_WHERE if event.state is EventState.PUBLISHED else ():
@@ -179,6 +180,12 @@ def edit_event(
     audit.record(EventAction.EDITED, event, actor=actor, now=now)
     if event.state is EventState.PUBLISHED:
         fill_places(event, now=now)
+
+
+def with_following_deadline(event: Event, terms: EventTerms) -> EventTerms:
+    """Let registration that closed when the event began, and was not touched, follow its start."""
+    follows = event.starts_at == event.registration_closes_at == terms.registration_closes_at
+    return replace(terms, registration_closes_at=terms.starts_at) if follows else terms
 
 
 def saved_answers(event: Event, columns: Iterable[str]) -> dict[str, object]:

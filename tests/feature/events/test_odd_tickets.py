@@ -50,3 +50,12 @@ def test_whom_staff_gave_a_place_is_not_told_to_wait_for_them(browser, session, 
     page = browser.open("GET", browser.response.location)
     for text in (page.main.text, *session.scalars(select(OutgoingMail.text))):
         assert "Nobody has confirmed" not in text
+
+
+def test_an_unconfirmed_organisation_takes_no_other_place_by_itself(browser, make):
+    event, firm = make.Event(), make.Organisation(confirmed_at=None)
+    place = make.delegate(make.ticket(event, 50), organisation=firm)
+    stand = {"ticket_id": str(make.ticket(event, 1, name_en="Stand").id)}
+    browser.sign_in(make.colleague(firm))
+    page = browser.fill("events.change_ticket", stand, id=place.id, expect=422)
+    assert "The event team decides" in page.select_one("#ticket_id-error").text
