@@ -1,7 +1,7 @@
 """What is asked about bodies and their seats."""
 
 from collections import Counter
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from datetime import date
 from typing import Any, Self
 from uuid import UUID
@@ -74,7 +74,10 @@ class BodyForm(Form):
     )
     names_public = BooleanField(
         _("Everybody may read who sits in it"),
-        description=_("Only where everybody can read about it. Members always see the names."),
+        description=_(
+            "Only where everybody can read about it. Members who can read about it always see"
+            " the names."
+        ),
     )
     joining = SelectField(
         _("How do people get a seat?"),
@@ -170,9 +173,12 @@ class SuccessorForm(InvitationFields):
     organisation = OrganisationField(
         _("For which organisation?"),
         optional=True,
-        description=_("Its number, or its name as it is listed. Leave it empty for the one that"
-                      " they belong to. A seat in person stays one."),
-    )  # fmt: skip
+        description=_(
+            "Its number, or its name as it is listed. Left empty, whoever sits there already "
+            "goes on for the same organisation, or in person. Others sit for their own, "
+            "unless this is a seat in person."
+        ),
+    )
 
     @classmethod
     def about(cls, *subjects: BodySeat) -> Self:
@@ -265,7 +271,6 @@ class AppointForm(SuccessorForm):
         description=_("A deputy comes and votes only when that person cannot."),
         coerce=lambda value: UUID(str(value)) if value else None,
     )
-    without_vote: Collection[UUID] = ()
 
     @classmethod
     def about(cls, *subjects: Any) -> Self:
@@ -278,7 +283,6 @@ class AppointForm(SuccessorForm):
         form = cls(data=defaults)
         seats = [s for s in queries.open_seats(body, now=request_time()) if s.deputy_of_id is None]
         form.deputy_of_id.choices = [SelectChoice("", _("Nobody")), *principal_choices(seats)]
-        form.without_vote = {seat.id for seat in seats if not seat.votes}
         if body.kind is BodyKind.ASSEMBLY:
             form.role.choices = choices(OF_ASSEMBLY)
         return form
@@ -292,13 +296,10 @@ class AppointForm(SuccessorForm):
 
     def terms(self) -> SeatTerms:
         """Return what they are, for whom, and for how long."""
-        observes = (
-            self.role.data is SeatRole.OBSERVER or self.deputy_of_id.data in self.without_vote
-        )
         organisation = self.organisation.found
         return SeatTerms(
             role=self.role.data,
-            votes=bool(self.votes.data) and not observes,
+            votes=bool(self.votes.data) and self.role.data is not SeatRole.OBSERVER,
             organisation_id=organisation.id if organisation else None,
             deputy_of_id=self.deputy_of_id.data,
             days=self.days(),

@@ -68,7 +68,7 @@ class CallForm(ZonedForm):
     )
     decision_on = DayField(
         _("Decision promised by"),
-        description=_("Applicants read this day at every step."),
+        description=_("Applicants read this day, unless their stage has a day of its own."),
         validators=[InputRequired(_("Choose the day by which applicants have an answer."))],
     )
     offer_days = WholeField(

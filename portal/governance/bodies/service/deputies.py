@@ -16,7 +16,7 @@ from portal.governance.bodies.service.successions import (
     is_alike,
     successor_of,
 )
-from portal.models import Body, BodySeat
+from portal.models import Body, BodySeat, SeatRole
 from portal.platform import signals
 
 #: The fields copied to a deputy's new seat when the principal seat changes hands.
@@ -79,7 +79,8 @@ def stand_in_for(following: BodySeat, deputy: BodySeat, *, now: datetime) -> Bod
     Where that gains or loses its vote, so does the deputy.
     """
     begins, before = following.starts_at, deputy.deputy_of
-    votes = following.votes if before and before.votes != following.votes else deputy.votes
+    changes = before and before.votes != following.votes and deputy.role is not SeatRole.OBSERVER
+    votes = following.votes if changes else deputy.votes
     if deputy.starts_at >= begins:
         deputy.votes = votes
         deputy.deputy_of_id, deputy.deputy_of = following.id, following

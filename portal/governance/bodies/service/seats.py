@@ -175,9 +175,10 @@ def give_seat(
     term = rules.term_between(terms.days, zone=language.zone(), now=now)
     principal_id = seat_at(terms.deputy_of_id, term.starts_at)
     require_begun(principal_id, by=max(now, term.starts_at))
+    votes = terms.votes and (not principal_id or db.session.get_one(BodySeat, principal_id).votes)
     seat = BodySeat(
         body_id=body.id, person_id=person.id, organisation_id=terms.organisation_id,
-        role=terms.role, votes=terms.votes, deputy_of_id=principal_id,
+        role=terms.role, votes=votes, deputy_of_id=principal_id,
         starts_at=term.starts_at, ends_at=term.ends_at, appointed_by_id=actor.id,
         rules_id=accepted and accepted.id, rules_accepted_at=now if accepted else None,
         created_at=now,

@@ -68,10 +68,15 @@ def flash_new(seat: BodySeat) -> None:
 @allows(policy.ends, on=seats.seat)
 def end_seat(seat: BodySeat) -> ResponseReturnValue:
     """End a seat; one that waits for a successor is left empty."""
-    actor = current_actor()
-    service.end_seat(seat, actor=actor, now=request_time())
+    actor, now = current_actor(), request_time()
+    service.end_seat(seat, actor=actor, now=now)
     own = seat.person_id == actor.id
-    flash(_("You have left. Thank you for your work.") if own else _("The seat has ended."))
+    if any(each.person_id == seat.person_id for each in seats.open_seats(seat.body, now=now)):
+        flash(
+            _("This term has ended, but %(name)s has another here.", name=seat.person.name), "wait"
+        )
+    else:
+        flash(_("You have left. Thank you for your work.") if own else _("The seat has ended."))
     return redirect(url_for(".bodies") if own else url_for(".body", slug=seat.body.slug))
 
 

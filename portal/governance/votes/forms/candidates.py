@@ -22,7 +22,10 @@ class CandidateForm(BlankForm):
     organisation = OrganisationField(
         _("For which organisation?"),
         optional=True,
-        description=_("Its number or its name as it is listed. Left empty, they stand in person."),
+        description=_(
+            "Its number or its name as it is listed. Left empty, they stand in person, or go "
+            "on for the organisation that they sit there for."
+        ),
     )
     about_them = Prose(
         _("About them"),

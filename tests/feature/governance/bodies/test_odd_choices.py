@@ -4,6 +4,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import Body, BodyJoining, BodyKind, OutgoingMail, SeatRole
+from tests.factories.base import days
 from tests.feature.governance.bodies.conftest import GROUP, seats
 
 
@@ -99,3 +100,13 @@ def test_the_rules_are_not_asked_for_where_no_competitors_sit(browser, make):
     seat = make.BodySeat(body=make.Body(**GROUP))
     browser.sign_in(seat.person)
     assert "counts without these rules" in browser.get("governance.accept_rules", id=seat.id).text
+
+
+def test_who_leaves_one_term_is_told_of_the_other(browser, make):
+    present = make.BodySeat(body=make.Body(**GROUP), ends_at=days(30))
+    make.BodySeat(body=present.body, person=present.person, starts_at=days(30))
+    browser.sign_in(present.person)
+    browser.send("governance.end_seat", id=present.id)
+    page = browser.open("GET", browser.response.location).main.text
+    assert "has another here" in page
+    assert "You have left" not in page
