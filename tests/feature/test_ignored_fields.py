@@ -75,10 +75,14 @@ def test_a_new_kind_of_membership_is_the_last_and_none_is_chosen_for_a_new_membe
     assert "Choose a kind" in page.select_one("#tier-error").text
 
 
-def test_registration_that_closes_at_the_start_follows_the_start_of_a_draft(browser, make):
+@pytest.mark.parametrize("day", [20, 60])
+def test_registration_that_closes_at_the_start_follows_the_start_of_a_draft(browser, make, day):
     begins = days(30).replace(hour=9, minute=0, second=0, microsecond=0)
     draft = make.Event(draft=True, starts_at=begins, registration_closes_at=begins)
     browser.sign_in(make.staff("events"))
-    later = {"starts_at": f"{days(60):%Y-%m-%d}T09:00", "ends_at": f"{days(61):%Y-%m-%d}T09:00"}
-    browser.fill("events.edit_event", later, slug=draft.slug)
-    assert draft.registration_closes_at == draft.starts_at > begins
+    moved = {
+        "starts_at": f"{days(day):%Y-%m-%d}T09:00",
+        "ends_at": f"{days(day + 1):%Y-%m-%d}T09:00",
+    }
+    browser.fill("events.edit_event", moved, slug=draft.slug)
+    assert draft.registration_closes_at == draft.starts_at != begins

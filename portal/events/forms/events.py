@@ -276,20 +276,6 @@ class EventForm(TimeAndPlaceForm, PictureFields):
             values["zone"] = self.chosen_zone()
         return EventTerms(**values, tier_ids=tuple(self.tier_ids.data or ()))
 
-    def read(self) -> None:
-        """Refuse a window that cannot be meant."""
-        super().read()
-        ends_at = self.ends_at.data if "ends_at" in self else self.kept_end
-        opens_at, closes_at = self.registration_opens_at.data, self.registration_closes_at.data
-        if opens_at and closes_at and ends_at:
-            wrong = rules.wrong_window(opens_at, closes_at, ends_at)
-            if wrong:
-                field = self.registration_closes_at
-                field.errors = [*field.errors, language.translate_sentence(wrong)]
-                self.accepted = False
-
-    kept_end: datetime | None = None
-
 
 class NewEventForm(EventForm):
     """The first terms of an event. One without prices gets its places and its ticket with them."""
@@ -360,7 +346,6 @@ class EditEventForm(Edited, EventForm):
         form.offer_choices(event.contact, event.tiers)
         form.remember(event)
         if event.state is not EventState.DRAFT:
-            form.kept_end = event.ends_at
             form.address.description = _(
                 "Hall and stand, or the street. Nobody is told. If people must know, move the"
                 " event."

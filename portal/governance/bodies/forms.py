@@ -174,9 +174,9 @@ class SuccessorForm(InvitationFields):
         _("For which organisation?"),
         optional=True,
         description=_(
-            "Its number, or its name as it is listed. Left empty, whoever sits there already "
-            "goes on for the same organisation, or in person. Others sit for their own, "
-            "unless this is a seat in person."
+            "Its number, or its name as it is listed. Left empty, a colleague sits for the same"
+            " one, and whoever sits here already goes on as before. Others sit for their own,"
+            " unless this is a seat in person."
         ),
     )
 

@@ -105,6 +105,7 @@ def appoint(
         require_unmerged(terms.organisation_id)
     person = newcomers.find_or_make(invited, now=now)
     require_present(body)
+    terms = replace(terms, votes=has_vote(terms, now=now))
     mine = leave_other_seats(body, person, terms, unless=IS_THE_SAME, actor=actor, now=now)
     if terms.deputy_of_id in {each.id for each in mine}:
         raise Mistake("deputy_of_id", OWN_DEPUTY)
@@ -175,10 +176,9 @@ def give_seat(
     term = rules.term_between(terms.days, zone=language.zone(), now=now)
     principal_id = seat_at(terms.deputy_of_id, term.starts_at)
     require_begun(principal_id, by=max(now, term.starts_at))
-    votes = terms.votes and (not principal_id or db.session.get_one(BodySeat, principal_id).votes)
     seat = BodySeat(
         body_id=body.id, person_id=person.id, organisation_id=terms.organisation_id,
-        role=terms.role, votes=votes, deputy_of_id=principal_id,
+        role=terms.role, votes=has_vote(terms, now=now), deputy_of_id=principal_id,
         starts_at=term.starts_at, ends_at=term.ends_at, appointed_by_id=actor.id,
         rules_id=accepted and accepted.id, rules_accepted_at=now if accepted else None,
         created_at=now,
@@ -194,6 +194,13 @@ def give_seat(
         stop_waiting(body, seat, beside=others)
         take_over_deputies(body, seat, beside=others, now=now)
     return seat
+
+
+def has_vote(terms: SeatTerms, *, now: datetime) -> bool:
+    """Tell whether a seat on these terms votes: a deputy's only where that of their member does."""
+    begins = rules.term_between(terms.days, zone=language.zone(), now=now).starts_at
+    principal_id = seat_at(terms.deputy_of_id, begins)
+    return terms.votes and (not principal_id or db.session.get_one(BodySeat, principal_id).votes)
 
 
 def require_begun(principal_id: UUID | None, *, by: datetime) -> None:

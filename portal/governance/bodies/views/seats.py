@@ -72,9 +72,7 @@ def end_seat(seat: BodySeat) -> ResponseReturnValue:
     service.end_seat(seat, actor=actor, now=now)
     own = seat.person_id == actor.id
     if any(each.person_id == seat.person_id for each in seats.open_seats(seat.body, now=now)):
-        flash(
-            _("This term has ended, but %(name)s has another here.", name=seat.person.name), "wait"
-        )
+        flash(_("This term is gone, but %(name)s has another here.", name=seat.person.name), "wait")
     else:
         flash(_("You have left. Thank you for your work.") if own else _("The seat has ended."))
     return redirect(url_for(".bodies") if own else url_for(".body", slug=seat.body.slug))

@@ -43,10 +43,10 @@ class ChangeTierForm(Form):
     def about(cls, membership: Membership) -> Self:
         """Offer the tiers, from today; the one that it is of stands first in the form."""
         form = cls()
-        form.every_tier = {str(tier.id): tier for tier in cluster.tiers()}
-        form.tier.choices = [
-            SelectChoice(id, localized_text(tier, "name")) for id, tier in form.every_tier.items()
+        tiers = [
+            SelectChoice(str(each.id), localized_text(each, "name")) for each in cluster.tiers()
         ]
+        form.tier.choices = [SelectChoice("", _("Choose")), *tiers]
         if not form.is_submitted():
             form.from_on.data = today = cluster.today(now=request_time())
             present = periods.period_on(membership.periods, today)

@@ -24,7 +24,9 @@ def warn_of_gap(row: TierPrice) -> None:
     prices, day = prices_queries.prices_of(row.tier_id), row.to_on
     sizes = (size for size in SizeClass if row.band in {PriceBand.of(size.value), PriceBand.ANY})
     if day and not all(applications.price_for(prices, size, today=day) for size in sizes):
-        text = _("From %(day)s no price holds. Add the one that follows.", day=language.day(day))
+        text = _(
+            "From %(day)s a price is missing. Add the one that follows.", day=language.day(day)
+        )
         flash(text, "warning")
 
 
@@ -53,6 +55,7 @@ def end_price(price: TierPrice, form: EndPriceForm) -> ResponseReturnValue:
         return form.page("members/applications/end_price.html", price=price)
     prices_service.end_price(price, form.to_on.data, actor=current_actor(), now=request_time())
     flash(_("The price ends as you said."))
+    warn_of_gap(price)
     return redirect(url_for(".tier_prices", id=price.tier_id))
 
 

@@ -16,6 +16,7 @@ def test_an_observer_and_their_deputy_get_no_vote(office, make, session):
     [watching] = seats(session)
     stands_in = {"email": deputy.email, "deputy_of_id": str(watching.id)}
     office.fill("governance.appoint", stands_in, slug=board.slug)
+    office.fill("governance.appoint", stands_in, slug=board.slug, expect=422)
     assert [seat.votes for seat in seats(session)] == [False, False]
     page = office.get("governance.body", slug=board.slug)
     assert "Ordinary member · without a vote" in " ".join(page.main.text.split())

@@ -51,4 +51,4 @@ def test_staff_hear_that_no_price_follows_a_passing_one(browser, make, kind, ban
     summer |= {"from_on": "2026-06-01", "to_on": "2026-09-01"}
     browser.send("members.tier_prices", summer, id=kind.id)
     page = text_of(browser.get("members.tier_prices", id=kind.id))
-    assert ("From 1 September 2026 no price holds" in page) is warns
+    assert ("From 1 September 2026 a price is missing" in page) is warns
