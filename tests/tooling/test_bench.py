@@ -40,7 +40,7 @@ def test_a_cohort_of_200_with_five_years_of_figures_opens_within_the_statements_
         assert len(statements) <= page.statements, page.name
         shown[page.name] = answer.text
     assert shown["cohort"].count("/talks/new") == 200
-    assert "200 of 200 companies: 600 → 600 jobs" in shown["portfolio"]
+    assert "200 of 200 companies: 600 → 600<" in shown["portfolio"]
     assert "<h2>60 months after the start</h2>" in shown["portfolio"]
     assert "150 more stand in the file." in shown["portfolio"]
 
