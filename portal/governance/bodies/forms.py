@@ -299,7 +299,7 @@ class AppointForm(SuccessorForm):
         organisation = self.organisation.found
         return SeatTerms(
             role=self.role.data,
-            votes=bool(self.votes.data) and self.role.data is not SeatRole.OBSERVER,
+            votes=bool(self.votes.data),
             organisation_id=organisation.id if organisation else None,
             deputy_of_id=self.deputy_of_id.data,
             days=self.days(),

@@ -197,7 +197,9 @@ def give_seat(
 
 
 def has_vote(terms: SeatTerms, *, now: datetime) -> bool:
-    """Tell whether a seat on these terms votes: a deputy's only where that of their member does."""
+    """Tell whether a seat on these terms votes: not as observer, nor as deputy of a non-voter."""
+    if terms.role is SeatRole.OBSERVER:
+        return False
     begins = rules.term_between(terms.days, zone=language.zone(), now=now).starts_at
     principal_id = seat_at(terms.deputy_of_id, begins)
     return terms.votes and (not principal_id or db.session.get_one(BodySeat, principal_id).votes)
@@ -253,7 +255,7 @@ def lock(seat: BodySeat) -> None:
 
 def require_open(seat: BodySeat, *, now: datetime) -> None:
     """Refuse what was asked for if a seat has ended."""
-    if seat.ends_at is not None and seat.ends_at <= max(now, seat.starts_at):
+    if is_past(seat, now=max(now, seat.starts_at)):
         raise Refused(OVER)
 
 
@@ -427,7 +429,7 @@ def why_not_there(
 
 def why_nothing_to_accept(seat: BodySeat, *, now: datetime) -> Sentence | None:
     """Say why the holder of a seat need not accept the rules on competition, if they need not."""
-    if seat.ends_at is not None and seat.ends_at <= max(now, seat.starts_at):
+    if is_past(seat, now=max(now, seat.starts_at)):
         return OVER
     if seat.rules_id:
         return ACCEPTED

@@ -111,3 +111,9 @@ def test_who_leaves_one_term_is_told_of_the_other(browser, make):
     page = browser.open("GET", browser.response.location).main.text
     assert "has another here" in page
     assert "You have left" not in page
+
+
+def test_who_follows_an_observer_with_a_vote_has_none(office, make, session):
+    seat, successor = make.BodySeat(body=make.Body(), role=SeatRole.OBSERVER), make.Person()
+    office.fill("governance.hand_on_seat", {"email": successor.email}, id=seat.id)
+    assert (seat.votes, seats(session, person_id=successor.id)[0].votes) == (True, False)
