@@ -47,7 +47,7 @@ def find_or_make(invited: InvitedPerson, *, now: datetime) -> Person:
 
 def link_for(person: Person, page: str, *, now: datetime) -> str:
     """Return the way to a page of ours: for a newcomer, past choosing a password."""
-    if person.password_hash is None and person.last_signed_in_at is None:
+    if person.is_unclaimed:
         return first_link(person, after=page, now=now)
     return mail.link(page)
 

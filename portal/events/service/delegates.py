@@ -329,7 +329,7 @@ def new_ticket(
     ticket = registrations.check_ticket(event, ticket_id, "ticket_id", any_ticket=staff)
     if not staff and withheld_tickets(event, [ticket], delegate.organisation_id, now=now):
         raise Mistake("ticket_id", registrations.FOR_MEMBERS)
-    if not staff and passes_approval(delegate, ticket):
+    if not staff and bypasses_approval(delegate, ticket):
         raise Mistake("ticket_id", ASK_THE_TEAM)
     if ticket.max_per_organisation is not None and delegate.organisation_id:
         active = active_by_ticket(event.id, delegate.organisation_id)
@@ -337,7 +337,7 @@ def new_ticket(
     return ticket
 
 
-def passes_approval(delegate: Delegate, ticket: TicketType) -> bool:
+def bypasses_approval(delegate: Delegate, ticket: TicketType) -> bool:
     """Tell whether a ticket would give somebody a scarce place, or aid, that nobody approved."""
     asks_staff = rules.asks_staff(delegate.event, delegate.organisation)
     if not (asks_staff and delegate.state is DelegateState.CONFIRMED):

@@ -52,7 +52,7 @@ def ask_to_join(person: Person, organisation_id: UUID, *, writes: bool, now: dat
     Where a whole company comes, its people wait on the desks of the administrators without a letter
     for each. Those whom staff added to it, and who never were here, need no proven address.
     """
-    never_here = person.password_hash is None and person.last_signed_in_at is None
+    never_here = person.is_unclaimed
     is_known = person.verified_at is not None or (never_here and not writes)
     if not is_known or has_open_request(person.id, organisation_id):
         return

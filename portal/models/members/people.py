@@ -64,6 +64,11 @@ class Person(Named):
     invited_at: Mapped[datetime | None]
     merged_into_id: Mapped[UUID | None] = mapped_column(ForeignKey("person.id"))
 
+    @property
+    def is_unclaimed(self) -> bool:
+        """Whether others made this account, and its owner has neither a password nor signed in."""
+        return self.password_hash is None and self.last_signed_in_at is None
+
     @validates("name")
     def keep_key(self, _key: str, name: str) -> str:
         """Keep what lists sort and search by in step with the name."""

@@ -91,14 +91,11 @@ class DetailsFields(Form):
         """Require a tier where an article is for one, and publish none for all by a slip."""
         if self.audience.data is Audience.TIER and not field.data:
             raise StopValidation(_("Choose the kind of membership that it is for."))
-        if self.audience.data is Audience.PUBLIC and field.data and field.data != field.object_data:
+        is_chosen_now = field.data and field.data != field.object_data
+        if is_chosen_now and self.audience.data is Audience.PUBLIC:
             raise StopValidation(_("It is for everybody as it stands. Choose one kind of membership"
                                    " under “For whom”, or none here."))  # fmt: skip
-        if (
-            self.audience.data is not Audience.TIER
-            and field.data
-            and field.data != field.object_data
-        ):
+        if is_chosen_now and self.audience.data is not Audience.TIER:
             raise StopValidation(
                 _(
                     "This does nothing as it stands. Choose one kind of membership under “For "

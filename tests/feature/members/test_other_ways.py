@@ -87,6 +87,11 @@ def test_a_past_year_is_no_answer_to_the_request_to_renew(browser, session, make
     assert session.scalar(select(TierRequest.state)) == "asked"
 
 
+def choose_english(browser):
+    headers = {"Sec-Fetch-Site": "same-origin"}
+    browser.open("POST", "/language", data={"language": "en"}, headers=headers, expect=302)
+
+
 @pytest.mark.parametrize(("is_new", "language"), [(True, "en"), (False, "nb")])
 def test_the_language_that_a_newcomer_chose_replaces_the_guess_of_staff(
     browser, session, make, work, letters, is_new, language
@@ -96,13 +101,7 @@ def test_the_language_that_a_newcomer_chose_replaces_the_guess_of_staff(
     browser.fill("members.forgotten", {"email": person.email})
     work()
     token = path_in(letters(person.email)[-1], "/reset/").split("/")[-1]
-    browser.open(
-        "POST",
-        "/language",
-        data={"language": "en"},
-        headers={"Sec-Fetch-Site": "same-origin"},
-        expect=302,
-    )
+    choose_english(browser)
     browser.fill("members.reset", {"password": "another tall spruce here"}, token=token)
     assert letters(person.email)[-1].language == language
 
@@ -111,13 +110,7 @@ def test_a_newcomer_who_enters_by_a_link_keeps_their_language_too(
     browser, session, make, work, letters
 ):
     person = make.Person(language="nb", password_hash=None, last_signed_in_at=None)
-    browser.open(
-        "POST",
-        "/language",
-        data={"language": "en"},
-        headers={"Sec-Fetch-Site": "same-origin"},
-        expect=302,
-    )
+    choose_english(browser)
     browser.fill("members.ask_for_link", {"email": person.email})
     work()
     token = path_in(letters(person.email)[-1], "/sign-in/link/").split("/")[-1]

@@ -175,11 +175,9 @@ class QuestionForm(Form):
 
     def validate_options_en(self, field: Prose) -> None:
         """Require something to choose from, and the same in both languages."""
-        kinds, has_options = (
-            (self.kind.data, self.kind.object_data),
-            field.data or self.options_nb.data,
-        )
-        if has_options and ConsultationQuestionKind.CHOICE not in kinds:
+        is_or_was = (self.kind.data, self.kind.object_data)
+        has_options = field.data or self.options_nb.data
+        if has_options and ConsultationQuestionKind.CHOICE not in is_or_was:
             raise ValidationError(_("Only a choice has options. Make it one, or empty them."))
         if self.kind.data is not ConsultationQuestionKind.CHOICE:
             return

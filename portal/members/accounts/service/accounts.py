@@ -337,7 +337,7 @@ def reset_password(
     if texts is not None:
         require_current_texts(texts)
         accept_texts(person, now=now)
-    is_new = person.password_hash is None and person.last_signed_in_at is None
+    is_new = person.is_unclaimed
     person.password_hash = password_hash
     if is_new and language:
         person.language = language

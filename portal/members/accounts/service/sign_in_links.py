@@ -81,7 +81,7 @@ def enter_by_link(
     The `language` that a newcomer chose replaces the guess of whoever added them.
     """
     consume_link(row, now=now)
-    if language and row.person.password_hash is None and row.person.last_signed_in_at is None:
+    if language and row.person.is_unclaimed:
         row.person.language = language
     way = SignInWay.LINK
     return sessions.enter(row.person, way=way, visitor=visitor, now=now, replacing=replacing)

@@ -126,7 +126,7 @@ def create_organisation(
     about = About(organisation_id=row.id, on_behalf_of_id=behalf)
     audit.record(MemberAction.ORGANISATION_CREATED, row, actor=actor, now=now, about=about)
     if behalf:
-        if holder.password_hash is None and holder.last_signed_in_at is None:
+        if holder.is_unclaimed:
             holder.invited_at = now  # they are asked what all members are asked from now on
         mail.queue(organisations_mails.organisation_added(holder, row))
     return row
