@@ -19,6 +19,7 @@ from portal.web.paragraphs import read_paragraphs
 
 NOT_COUNTED = Sentence(N_("There is a protocol once the vote is closed and counted."))
 TOO_FEW = N_("Too few votes were cast. Nothing is decided, and it can be put to the vote again.")
+NOT_CERTIFIED = N_("It counts once two people have certified the protocol.")
 #: A document of more organisations would take long to write: they stand on the page.
 MOST_NAMED = 3_000
 
@@ -33,7 +34,7 @@ def write_protocol(ballot: Ballot, *, now: datetime) -> bytes:
     profile = cluster.profile()
     content = {
         "sender": profile.name if profile else "",
-        "draft": "",
+        "draft": "" if ballot.certified_at else translate(NOT_CERTIFIED),
         "period": f"{language.moment(ballot.opens_at)} – {language.moment(ballot.closes_at)}",
         "text": list(read_paragraphs(localized_text(ballot, "text"))),
         "comment": ballot.notes.splitlines(),
@@ -49,12 +50,13 @@ def write_protocol(ballot: Ballot, *, now: datetime) -> bytes:
 def annexes_to_minutes(meeting: BodyMeeting, *, actor: Actor) -> Iterator[Mapping[str, object]]:
     """Yield the secret votes of a meeting, as their certified protocols have them."""
     for ballot in secret_ballots(meeting, actor=actor):
+        if ballot.state is BallotState.DRAFT:
+            continue
         turnout = electorate.turnout(ballot)
         result = read_result(ballot, turnout) if ballot.certified_at else None
         numbers = result_numbers(ballot, result, turnout) if result else []
-        if result and ballot.resolution:
-            numbers.append([translate(N_("Resolution")), ballot.resolution.number])
-        numbers.append([translate(N_("Certified by")), "; ".join(certifiers(ballot))])
+        signed = "; ".join(certifiers(ballot)) if result else translate(NOT_CERTIFIED)
+        numbers.append([translate(N_("Certified by") if result else N_("Result")), signed])
         title = localized_text(ballot, "title")
         yield {
             "heading": translate(N_("Secret vote: %(title)s"), title=title),
@@ -85,13 +87,24 @@ def result_numbers(ballot: Ballot, result: Result, turnout: Turnout) -> list[lis
         if ballot.replaces:
             numbers.append([translate(N_("Was to replace")), ballot.replaces.number])
     else:
-        names = [name_option(option) for option in result.votes if result.has_seat(option)]
-        numbers.append([translate(N_("Elected")), "; ".join(names) or translate(N_("Nobody"))])
-        if tied := "; ".join(map(name_option, result.elected.tied)):
-            numbers.append([translate(N_("Lots decide")), tied])
+        numbers += election_numbers(ballot, result)
+    if ballot.resolution:
+        numbers.append([translate(N_("Resolution")), ballot.resolution.number])
     if not turnout.is_quorate:
         numbers.append([translate(N_("Quorum")), translate(TOO_FEW)])
     return numbers
+
+
+def election_numbers(ballot: Ballot, result: Result) -> Iterator[list[str]]:
+    """Yield to what an election was and who won it, each as a name and a value."""
+    if ballot.seats_body:
+        yield [translate(N_("Elected to")), localized_text(ballot.seats_body, "name")]
+        yield [translate(N_("Seats")), str(ballot.seats)]
+    names = [name_option(option) for option in result.votes if result.has_seat(option)]
+    yield [translate(N_("Elected")), "; ".join(names) or translate(N_("Nobody"))]
+    if tied := "; ".join(map(name_option, result.elected.tied)):
+        lots = N_("Lots decide") if result.waits_for_lots else N_("Lots were drawn between")
+        yield [translate(lots), tied]
 
 
 def voters_part(ballot: Ballot) -> Iterator[Mapping[str, object]]:

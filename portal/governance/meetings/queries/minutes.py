@@ -20,6 +20,7 @@ from portal.governance.meetings.queries.members import MembersThere, members_the
 from portal.models import (
     Actor,
     BodyMeeting,
+    BodyMeetingState,
     BodySeat,
     MeetingAttendance,
     MeetingMinutes,
@@ -122,6 +123,8 @@ def readable_items(
         if any(person.id == actor.id for person in people):
             items.append(MinutedItem(title=each["title"], stepped_out=people, hidden=True))
             continue
+        if meeting.state is BodyMeetingState.HELD and "stepped_out" in each:  # being corrected
+            people = [db.session.get_one(Person, UUID(id)) for id in each["stepped_out"]]
         resolved = [resolutions[id] for id in each["resolutions"]]
         item = MinutedItem(
             title=each["title"], text=each["text"], resolutions=resolved, stepped_out=people,

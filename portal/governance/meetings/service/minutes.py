@@ -87,11 +87,12 @@ def send(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MeetingMinutes
     resolved = queries.resolutions_of([item.id for item in meeting.items])
     require_quorum(meeting, resolved, now=now)
     require_voters(meeting, resolved, now=now)
-    there = attendances(meeting)
+    there, out = attendances(meeting), queries.people_who_stepped_out(meeting)
     minutes = MeetingMinutes(
         meeting=meeting, number=before.number + 1 if before else 1, created_at=now,
         sent_by_id=actor.id,
-        items=[freeze_item(item, resolved.get(item.id, ())) for item in meeting.items],
+        items=[freeze_item(item, resolved.get(item.id, ()), out.get(item.id, ()))
+               for item in meeting.items],
         presence=freeze_presence(meeting, there, now=now),
     )  # fmt: skip
     db.session.add(minutes)
@@ -120,12 +121,15 @@ def freeze_presence(
     return {str(row.seat_id): row.presence.value for row in named}
 
 
-def freeze_item(item: AgendaItem, resolutions: Sequence[Resolution]) -> dict[str, object]:
+def freeze_item(
+    item: AgendaItem, resolutions: Sequence[Resolution], stepped_out: Sequence[Person] = ()
+) -> dict[str, object]:
     """Return what minutes keep of an item; somebody else may see to a resolution later."""
     return {
         "id": str(item.id),
         "title": item.title,
         "text": item.minutes_text,
+        "stepped_out": [str(person.id) for person in stepped_out],
         "resolutions": [str(row.id) for row in resolutions],
         "follow_ups": {
             str(row.id): [str(task.owner_id), task.due_on and task.due_on.isoformat()]

@@ -62,7 +62,7 @@ def secret_ballots(meeting: BodyMeeting, *, actor: Actor) -> Sequence[Ballot]:
     )
     in_order = rows.order_by(Ballot.opens_at, Ballot.id).limit(MOST_IN_MEETING)
     people = joinedload(Ballot.options).joinedload(BallotOption.person)
-    whole = in_order.options(people, joinedload(Ballot.resolution))
+    whole = in_order.options(people, joinedload(Ballot.resolution), joinedload(Ballot.seats_body))
     return db.session.scalars(whole).unique().all()
 
 

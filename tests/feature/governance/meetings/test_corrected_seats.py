@@ -5,7 +5,15 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import select
 
-from portal.models import BodyKind, BodyMeeting, BodyMeetingState, BodySeat, Resolution, SeatRole
+from portal.models import (
+    BodyKind,
+    BodyMeeting,
+    BodyMeetingState,
+    BodySeat,
+    Recusal,
+    Resolution,
+    SeatRole,
+)
 from tests.feature.governance.meetings.test_convocation import facts
 
 pytestmark = pytest.mark.both_databases
@@ -196,3 +204,18 @@ def test_apologies_count_over_what_was_said_with_an_earlier_seat(
         make.MeetingAttendance(meeting=meeting, seat=each, presence=said)
     on(march(6))
     assert not browser.get("governance.meeting_attendance", id=meeting.id).select("[checked]")
+
+
+def test_minutes_that_are_being_corrected_name_who_stepped_out_as_they_were_sent(
+    browser, session, past_meeting, kari, per
+):
+    [item] = past_meeting.items
+    session.add(Recusal(item_id=item.id, person_id=per.id, reason="Owner", recorded_by_id=kari.id))
+    browser.sign_in(kari)
+    browser.fill("governance.write_minutes", {"minutes_text": "Yes."}, id=item.id)
+    browser.send("governance.send_minutes", id=past_meeting.id)
+    browser.send("governance.reopen_minutes", id=past_meeting.id)
+    browser.press("governance.step_out", "Let back in", id=item.id)
+    assert f"Stepped out: {per.name}" in browser.get("governance.minutes", id=past_meeting.id).text
+    browser.send("governance.send_minutes", id=past_meeting.id)
+    assert "Stepped out" not in browser.get("governance.minutes", id=past_meeting.id).text

@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.governance.meetings import documents
+from portal.governance.votes.protocols import NOT_CERTIFIED
 from portal.models import BallotState, BodyMeetingState, OutgoingMail, Presence, SeatRole
 from tests.factories.base import days
 from tests.support.statements import recorded_statements
@@ -124,6 +125,7 @@ def test_the_minutes_document_has_a_secret_vote_with_counts_once_certified(
     make.voting_member()
     times = {"opens_at": days(-1), "closes_at": days(-0.95), "record_on": days(-2).date()}
     ballot = make.ballot(secret=True, **times)
+    make.ballot("draft", secret=True, body=ballot.body, **times)  # never announced: no annex
     meeting = make.BodyMeeting(body=ballot.body, starts_at=days(-1), state=BodyMeetingState.HELD)
     make.AgendaItem(meeting=meeting, minutes_text="We voted.")
     browser.sign_in(make.staff("membership"))
@@ -140,7 +142,7 @@ def test_the_minutes_document_has_a_secret_vote_with_counts_once_certified(
     [before], [after] = (each["annexes"] for each in printed)
     assert before == {
         "heading": "Secret vote: New statutes",
-        "numbers": [{"name": "Certified by", "value": "Nobody yet"}],
+        "numbers": [{"name": "Result", "value": NOT_CERTIFIED}],
     }
     told = {row["name"]: row["value"] for row in after["numbers"]}
     assert (told["In favour"], told["Result"], told["Resolution"]) == ("1", "Adopted", "2027-1")

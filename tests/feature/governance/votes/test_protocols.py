@@ -67,7 +67,7 @@ def test_it_sets_the_marks_of_the_proposal_and_says_that_too_few_voted(make, cer
     assert protocol["parts"][0]["numbers"][-1]["value"] == protocols.TOO_FEW
 
 
-def test_it_says_between_whom_lots_decide(browser, make, monkeypatch):
+def test_it_says_between_whom_lots_decide(browser, make, monkeypatch, certified_protocol):
     ballot = make.Ballot(
         kind=BallotKind.ELECTION, seats_body=make.Body(), state=BallotState.SCHEDULED
     )
@@ -84,6 +84,12 @@ def test_it_says_between_whom_lots_decide(browser, make, monkeypatch):
     browser.sign_in(make.staff("membership"))
     browser.get("governance.protocol_document", id=ballot.id)
     assert printed[0]["parts"][0]["numbers"][-1] == {"name": "Lots decide", "value": "Ada; Bo"}
+    assert printed[0]["draft"] == protocols.NOT_CERTIFIED
+    browser.fill("governance.draw_lots", {"drawn": candidates[0].id}, id=ballot.id)
+    protocol = certified_protocol(ballot)
+    numbers = {row["name"]: row["value"] for row in protocol["parts"][0]["numbers"]}
+    assert (numbers["Elected"], numbers["Lots were drawn between"]) == ("Ada", "Ada; Bo")
+    assert (numbers["Elected to"], protocol["draft"]) == (ballot.seats_body.name_en, "")
 
 
 def test_too_many_voters_are_named_on_the_page_alone(
