@@ -321,7 +321,8 @@ def hand_on(
     never_begins = was_open and seat.starts_at == seat.ends_at
     if never_begins and seat.person_id not in {person.id, actor.id}:
         mail.queue_to_notified(mails.seat_withdrawn_letter(seat))
-    terms = SeatTerms(role=seat.role, votes=seat.votes, deputy_of_id=seat.deputy_of_id, days=days)
+    votes = seat.votes or bool(seat.deputy_of and not seat.deputy_of.votes)  # see `has_vote`
+    terms = SeatTerms(role=seat.role, votes=votes, deputy_of_id=seat.deputy_of_id, days=days)
     others = leave_other_seats(seat.body, person, terms, actor=actor, now=now)
     sits_for = organisation.id if organisation else own_organisation(person, seat, others, now=now)
     terms = replace(terms, organisation_id=sits_for)
@@ -354,8 +355,9 @@ def own_organisation(
     """
     if belongs(person, seat.organisation_id, now=now):
         return seat.organisation_id
-    if others:
-        return others[0].organisation_id
+    for held in (*others, seat, *queries.open_seats(seat.body, now=now)):
+        if held.person_id == person.id:
+            return held.organisation_id
     if seat.organisation_id is None:
         return None
     own = select(Affiliation.organisation_id).where(

@@ -117,3 +117,24 @@ def test_who_follows_an_observer_with_a_vote_has_none(office, make, session):
     seat, successor = make.BodySeat(body=make.Body(), role=SeatRole.OBSERVER), make.Person()
     office.fill("governance.hand_on_seat", {"email": successor.email}, id=seat.id)
     assert (seat.votes, seats(session, person_id=successor.id)[0].votes) == (True, False)
+
+
+def test_the_renewed_deputy_of_a_former_observer_gets_the_vote(office, make, session):
+    board, person, deputy = make.Body(), make.Person(), make.Person()
+    until = {"ends_on": f"{days(30):%Y-%m-%d}"}
+    office.fill(
+        "governance.appoint", {"email": person.email, "role": "observer"} | until, slug=board.slug
+    )
+    stands_in = {"email": deputy.email, "deputy_of_id": str(seats(session)[0].id)}
+    office.fill("governance.appoint", stands_in | until, slug=board.slug)
+    member = {"email": person.email, "role": "member", "starts_on": f"{days(31):%Y-%m-%d}"}
+    office.fill("governance.appoint", member, slug=board.slug)
+    office.fill("governance.hand_on_seat", {}, id=seats(session, person_id=deputy.id)[0].id)
+    assert [seat.votes for seat in seats(session, person_id=deputy.id)] == [False, True]
+
+
+def test_another_term_is_for_the_organisation_of_the_first(office, make, session):
+    holder, person = make.Organisation(), make.colleague(make.Organisation(), "member")
+    seat = make.BodySeat(body=make.Body(), person=person, organisation=holder, ends_at=days(30))
+    office.fill("governance.hand_on_seat", {}, id=seat.id)
+    assert [each.organisation for each in seats(session)] == [holder, holder]
