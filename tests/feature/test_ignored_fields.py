@@ -75,8 +75,12 @@ def test_a_new_kind_of_membership_is_the_last_and_none_is_chosen_for_a_new_membe
     assert "Choose a kind" in page.select_one("#tier-error").text
 
 
-@pytest.mark.parametrize("day", [20, 60])
-def test_registration_that_closes_at_the_start_follows_the_start_of_a_draft(browser, make, day):
+@pytest.mark.parametrize(
+    ("day", "where"), [(20, {}), (60, {}), (60, {"country": "GB", "place": "London"})]
+)
+def test_registration_that_closes_at_the_start_follows_the_start_of_a_draft(
+    browser, make, day, where
+):
     begins = days(30).replace(hour=9, minute=0, second=0, microsecond=0)
     draft = make.Event(draft=True, starts_at=begins, registration_closes_at=begins)
     browser.sign_in(make.staff("events"))
@@ -84,5 +88,15 @@ def test_registration_that_closes_at_the_start_follows_the_start_of_a_draft(brow
         "starts_at": f"{days(day):%Y-%m-%d}T09:00",
         "ends_at": f"{days(day + 1):%Y-%m-%d}T09:00",
     }
-    browser.fill("events.edit_event", moved, slug=draft.slug)
+    browser.fill("events.edit_event", moved | where, slug=draft.slug)
     assert draft.registration_closes_at == draft.starts_at != begins
+
+
+def test_a_draft_that_moves_before_its_registration_opens_is_told_so(browser, make):
+    begins = days(30).replace(hour=9, minute=0, second=0, microsecond=0)
+    window = {"registration_opens_at": days(22), "registration_closes_at": begins}
+    draft = make.Event(draft=True, starts_at=begins, **window)
+    browser.sign_in(make.staff("events"))
+    moved = {"starts_at": f"{days(20):%Y-%m-%d}T09:00", "ends_at": f"{days(21):%Y-%m-%d}T09:00"}
+    page = browser.fill("events.edit_event", moved, slug=draft.slug, expect=422)
+    assert "before the event begins" in page.select_one("#registration_opens_at-error").text

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import asdict, dataclass, replace
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
@@ -54,6 +54,7 @@ NOTHING_MOVED = Sentence(
 )
 NO_REASON = Sentence(N_("Say why. Everybody who is registered reads it."))
 NOT_PUBLISHED = Sentence(N_("This event is not published. Edit its time and place."))
+OPENS_LATE = Sentence(N_("Registration must open before the event begins."))
 BOTH_AUDIENCES = Sentence(N_("Choose one: anybody, or members of some kinds."))
 #: What people have been told once an event is published: only a move changes it.
 WHEN_AND_WHERE = ("starts_at", "ends_at", "zone", "place", "country")
@@ -184,8 +185,13 @@ def edit_event(
 
 def with_following_deadline(event: Event, terms: EventTerms) -> EventTerms:
     """Let registration that closed when the event began, and was not touched, follow its start."""
-    follows = event.starts_at == event.registration_closes_at == terms.registration_closes_at
-    return replace(terms, registration_closes_at=terms.starts_at) if follows else terms
+    clock_time = event.starts_at.astimezone(ZoneInfo(event.zone))
+    untouched = clock_time.replace(tzinfo=ZoneInfo(terms.zone)).astimezone(UTC)
+    if event.registration_closes_at != event.starts_at or terms.registration_closes_at != untouched:
+        return terms
+    if terms.registration_opens_at and terms.registration_opens_at >= terms.starts_at:
+        raise Mistake("registration_opens_at", OPENS_LATE)
+    return replace(terms, registration_closes_at=terms.starts_at)
 
 
 def saved_answers(event: Event, columns: Iterable[str]) -> dict[str, object]:

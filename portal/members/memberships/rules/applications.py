@@ -70,6 +70,19 @@ def price_for(
     return now.get(own) or now.get(PriceBand.ANY)
 
 
+def first_day_without_price(prices: Sequence[TierPrice], *, today: date) -> date | None:
+    """Return the first day from today on which a price ends and leaves some size without one."""
+    gaps = (
+        row.to_on
+        for row in prices
+        for size in SizeClass
+        if row.to_on and row.to_on >= today
+        if row.band in {PriceBand.of(size.value), PriceBand.ANY}
+        if price_for(prices, size, today=row.to_on) is None
+    )
+    return min(gaps, default=None)
+
+
 def first_period(year: MembershipYear, from_on: date) -> tuple[date, date]:
     """Return the first period of a membership: its first day, and the first day after it.
 

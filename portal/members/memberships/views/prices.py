@@ -1,5 +1,7 @@
 """The pages of staff about prices, and about what is promised to new members."""
 
+from uuid import UUID
+
 from flask import flash, redirect, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -12,18 +14,17 @@ from portal.members.memberships.queries import prices as prices_queries
 from portal.members.memberships.queries import tiers
 from portal.members.memberships.rules import applications
 from portal.members.memberships.service import prices as prices_service
-from portal.models import MembershipTier, PriceBand, SizeClass, TierPrice
+from portal.models import MembershipTier, TierPrice
 from portal.platform import language
 from portal.platform.cluster import today
 from portal.web.access import allows, current_actor, request_time, signed_in
 from portal.web.forms.form import Form
 
 
-def warn_of_gap(row: TierPrice) -> None:
+def warn_of_gap(tier_id: UUID) -> None:
     """Say that nothing follows a price that ends: the one before it does not come back."""
-    prices, day = prices_queries.prices_of(row.tier_id), row.to_on
-    sizes = (size for size in SizeClass if row.band in {PriceBand.of(size.value), PriceBand.ANY})
-    if day and not all(applications.price_for(prices, size, today=day) for size in sizes):
+    prices = prices_queries.prices_of(tier_id)
+    if day := applications.first_day_without_price(prices, today=today(now=request_time())):
         text = _(
             "From %(day)s a price is missing. Add the one that follows.", day=language.day(day)
         )
@@ -41,9 +42,9 @@ def tier_prices(tier: MembershipTier, form: PriceForm) -> ResponseReturnValue:
         new = {row.id for row in prices if applications.is_new_price(row, today=day)}
         shown = {"tier": tier, "prices": prices, "in_force": now, "new": new, "day": day}
         return form.page("members/applications/prices.html", **shown)
-    row = prices_service.add_price(tier, form.terms(), actor=current_actor(), now=request_time())
+    prices_service.add_price(tier, form.terms(), actor=current_actor(), now=request_time())
     flash(_("The price is set."))
-    warn_of_gap(row)
+    warn_of_gap(tier.id)
     return redirect(url_for(".tier_prices", id=tier.id))
 
 
@@ -55,7 +56,7 @@ def end_price(price: TierPrice, form: EndPriceForm) -> ResponseReturnValue:
         return form.page("members/applications/end_price.html", price=price)
     prices_service.end_price(price, form.to_on.data, actor=current_actor(), now=request_time())
     flash(_("The price ends as you said."))
-    warn_of_gap(price)
+    warn_of_gap(price.tier_id)
     return redirect(url_for(".tier_prices", id=price.tier_id))
 
 
@@ -66,6 +67,7 @@ def take_away_price(price: TierPrice, form: Form) -> ResponseReturnValue:
     tier_id = price.tier_id
     prices_service.take_away_price(price, actor=current_actor(), now=request_time())
     flash(_("The price is taken away."))
+    warn_of_gap(tier_id)
     return redirect(url_for(".tier_prices", id=tier_id))
 
 

@@ -52,3 +52,12 @@ def test_staff_hear_that_no_price_follows_a_passing_one(browser, make, kind, ban
     browser.send("members.tier_prices", summer, id=kind.id)
     page = text_of(browser.get("members.tier_prices", id=kind.id))
     assert ("From 1 September 2026 a price is missing" in page) is warns
+
+
+def test_staff_hear_of_a_gap_before_the_next_price(browser, make, kind):
+    make.TierPrice(tier=kind, band=PriceBand.ANY, from_on=date(2026, 1, 1), to_on=date(2026, 9, 1))
+    browser.sign_in(make.staff("membership"))
+    later = {"band": "any", "price_ore": "5000", "vat_code": "standard", "from_on": "2026-09-02"}
+    browser.send("members.tier_prices", later, id=kind.id)
+    page = text_of(browser.get("members.tier_prices", id=kind.id))
+    assert "From 1 September 2026 a price is missing" in page
