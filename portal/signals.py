@@ -19,6 +19,7 @@ from portal.programmes.service import (
     figure_dictionary,
     figure_requests,
     funder_reports,
+    mentor_sessions,
     mentors,
     withdrawal,
 )
@@ -62,5 +63,9 @@ def init_app() -> None:
         signals.ORGANISATION_RENAMED, company_records.follow_rename, place_owners.follow_rename
     )
     hook_into(signals.REPORT_LISTS_EXPIRED, funder_reports.freeze_disclosure)
-    hook_into(signals.ROLES_CHANGING, cohort_sessions.calendars_follow_roles)
+    hook_into(
+        signals.ROLES_CHANGING,
+        mentor_sessions.booked_times_follow,
+        cohort_sessions.calendars_follow_roles,
+    )
     hook_into(signals.SEAT_GIVEN, meetings.call_newcomer)

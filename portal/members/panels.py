@@ -106,7 +106,7 @@ def succession_line(task: DeskTask) -> Line:
     words = {"who": task.name, "organisation": organisation}
     return Line(
         title=Sentence(N_("Name a successor for %(who)s at %(organisation)s"), words),
-        why=Sentence(N_("Nobody can be reached in this role. Choose a colleague or invite one.")),
+        why=Sentence(N_("Choose a colleague or invite one.")),
         endpoint="members.hand_over",
         values={"slug": slug, "id": task.id},
         since=task.at,

@@ -1,6 +1,6 @@
 """What becomes of a delegate: approved or not, accepted, withdrawn, cancelled, or changed."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
@@ -52,6 +52,7 @@ ASK_THE_TEAM = Sentence(N_("The event team decides who gets this ticket. Ask the
 SAME_TICKET = Sentence(N_("This is the ticket already. Choose another."))
 FULL = Sentence(N_("This ticket is full, or others wait for it. You keep the ticket you have."))
 HAS_LEFT = Sentence(N_("They have left the organisation. It can register somebody anew."))
+NONE_APPROVED = N_("Nobody was approved, because %(name)s could not be. %(reason)s")
 STILL_THERE = Sentence(N_("This registration has not ended."))
 
 
@@ -84,6 +85,16 @@ def approve(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
     step = make_step(delegate, move, actor=actor, now=now)
     record_action(DelegateAction.APPROVED, delegate, actor=actor, now=now, step=step)
     mail.queue(*letters.approval_letters(delegate))
+
+
+def approve_all(delegates: Sequence[Delegate], *, actor: Actor, now: datetime) -> None:
+    """Approve several in the order they asked, or none: a refusal says whom it is about."""
+    for delegate in sorted(delegates, key=lambda each: each.id):
+        try:
+            approve(delegate, actor=actor, now=now)
+        except Refused as refusal:
+            why = {"name": delegate.name, "reason": refusal.reason}
+            raise Refused(Sentence(NONE_APPROVED, why)) from None
 
 
 def reject(

@@ -370,8 +370,7 @@ def deal_with_ticked(event: Event, form: ChosenForm) -> ResponseReturnValue:
     actor, now = current_actor(), request_time()
     ticked = queries.chosen_delegates(event, form.ids.data, actor=actor)
     asking = [each for each in ticked if each.state is DelegateState.REQUESTED]
-    for each in sorted(asking, key=lambda delegate: delegate.id):  # who asked first comes first
-        service.approve(each, actor=actor, now=now)
+    service.approve_all(asking, actor=actor, now=now)
     flash(approval_text(asking), "good" if asking else "wait")
     listed: dict[str, Any] = DelegateFilter.of(request.args).to_address()
     return redirect(url_for(".delegates", slug=event.slug, **listed))

@@ -40,6 +40,7 @@ from portal.web.forms.fields import (
     MaxLength,
     NewKey,
     OneLanguage,
+    PercentField,
     Prose,
     Trimmed,
     WholeField,
@@ -115,7 +116,7 @@ class BodyForm(Form):
             NumberRange(min=0, max=365, message=_("Write a number from 0 to 365.")),
         ],
     )
-    quorum_percent = WholeField(
+    quorum_percent = PercentField(
         _("More than how many percent of the votes have to be there to decide?"),
         default=50,
         validators=[

@@ -164,6 +164,16 @@ def correction_letter(response: ConsultationResponse, reader: Person) -> Letter:
     )  # fmt: skip
 
 
+def taken_over(action: StrategyAction, former: Person) -> Letter:
+    """Tell somebody that they answer for an action no longer."""
+    return Letter(
+        **mail.to(former),
+        subject=Sentence(N_("You need not see to “%(title)s”"), {"title": title_of(action)}),
+        paragraphs=(Sentence(N_("Somebody else answers for this action of our strategy now.")),),
+        why=Sentence(N_("You get this because you answered for it.")),
+    )
+
+
 def handed_over(action: StrategyAction, owner: Person) -> Letter:
     """Tell somebody that they answer for an action from now on."""
     values = {"title": title_of(action)}

@@ -6,13 +6,13 @@ from datetime import date, datetime
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
-from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, Select, select, text
-from sqlalchemy.orm import Mapped, mapped_column, relationship
+from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, Select, exists, select, text
+from sqlalchemy.orm import Mapped, column_property, mapped_column, relationship
 
 from portal.models.actor import Actor
 from portal.models.base import Row, append_only
-from portal.models.members.people import Person
-from portal.models.members.words import StaffRole
+from portal.models.members.people import Person, StaffGrant
+from portal.models.members.words import PersonState, StaffRole
 from portal.models.programmes.words import (
     CallState,
     CohortState,
@@ -80,6 +80,15 @@ class Cohort(Row):
     held: Mapped[int] = mapped_column(default=0)
     state: Mapped[CohortState] = mapped_column(default=CohortState.PLANNED)
     manager_id: Mapped[UUID] = mapped_column(ForeignKey("person.id"))
+
+    #: Whether its manager still runs programmes; nobody is sent to one who does not.
+    has_manager: Mapped[bool] = column_property(
+        exists()
+        .where(StaffGrant.person_id == manager_id, StaffGrant.ends_at.is_(None))
+        .where(StaffGrant.role.in_((StaffRole.PROGRAMMES, StaffRole.ADMINISTRATOR)))
+        .where(Person.id == StaffGrant.person_id, Person.state == PersonState.ACTIVE)
+        .correlate_except(StaffGrant, Person)
+    )
 
     programme: Mapped[Programme] = relationship()
     manager: Mapped[Person] = relationship()

@@ -3,10 +3,24 @@
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime
 
-from portal.core.wording import N_, Bilingual, InZone
-from portal.models import Application, Person, Question
+from portal.core.wording import N_, Bilingual, InZone, Sentence
+from portal.models import Application, Call, Person, Question
+from portal.platform import mail
 from portal.platform.mail import Letter
 from portal.programmes.mails.applications import letter
+
+
+def contact_notice(call: Call, contact: Person) -> Letter:
+    """Tell somebody of the team that they answer for a call from now on."""
+    values = {"call": Bilingual.of(call, "title")}
+    text = N_("Your name and address stand on the page of “%(call)s”, and applicants write to you.")
+    return Letter(
+        **mail.to(contact),
+        subject=Sentence(N_("You answer for the call “%(call)s” now"), values),
+        paragraphs=(Sentence(text, values),),
+        button=(Sentence(N_("Open the call")), mail.link(f"/programmes/manage/calls/{call.id}")),
+        why=Sentence(N_("You get this because somebody chose you for it.")),
+    )
 
 
 def call_cancelled(application: Application, people: Iterable[Person]) -> Sequence[Letter]:

@@ -6,7 +6,7 @@ from datetime import date
 
 from portal.core.errors import present
 from portal.core.wording import N_, Bilingual, Sentence, list_names
-from portal.models import Cohort, Milestone, Participation, Person, PersonState
+from portal.models import Cohort, Milestone, Participation, Person
 from portal.platform import mail
 from portal.platform.mail import Letter
 
@@ -168,6 +168,12 @@ def new_milestones(milestones: Sequence[Milestone], people: Iterable[Person]) ->
     return [about_milestone(milestones[0], person, (subject, paragraphs)) for person in people]
 
 
+def owner_notice(milestone: Milestone, owner: Person) -> Letter:
+    """Tell somebody that they see to a milestone from now on."""
+    text = N_("You see to “%(title)s” for %(company)s now. It is due on %(due)s.")
+    return about_milestone(milestone, owner, (N_("You answer for “%(title)s”"), (text,)))
+
+
 def milestone_list(milestones: Sequence[Milestone], person: Person) -> Letter:
     """Name all milestones that a company got at once in one letter."""
     paragraphs = (
@@ -296,6 +302,6 @@ def sentence_values(participation: Participation) -> dict[str, object]:
         "company": participation.organisation.display_name,
         "cohort": Bilingual.of(cohort, "name"),
         "starts": cohort.starts_on,
-        "manager": cohort.manager.name if cohort.manager.state is PersonState.ACTIVE else TEAM,
+        "manager": cohort.manager.name if cohort.has_manager else TEAM,
         "reason": participation.quote_reason(participation.reason),
     }

@@ -1,6 +1,7 @@
 """Letters about hours with mentors, each with the entry that its reader's calendar follows."""
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 
 from portal.core.wording import N_, Sentence
 from portal.models import MentorSession, Person, SessionState, SessionWord
@@ -43,6 +44,20 @@ def cancellation_notice(session: MentorSession, people: Iterable[Person]) -> Seq
     text = N_("%(mentor)s and %(company)s do not meet on %(when)s.")
     why = (N_("Why: %(reason)s"),) if session.reason else ()
     return letters(session, people, (subject, (text, *why, N_("Your calendar takes it out."))))
+
+
+def releases(session: MentorSession, people: Iterable[Person]) -> Sequence[Letter]:
+    """Take a time that goes on out of the calendars of people who look after it no more."""
+    subject = N_("Out of your calendar: %(mentor)s and %(company)s on %(when)s")
+    text = N_("You do not look after this time for %(company)s any more. It is still booked, and"
+              " your calendar strikes it out.")  # fmt: skip
+    why = Sentence(N_("You get this because we sent you this time earlier."))
+    return [
+        replace(
+            each, entry=each.entry and replace(each.entry, cancelled=True), button=None, why=why
+        )
+        for each in letters(session, people, (subject, (text,)))
+    ]
 
 
 def confirmation_request(

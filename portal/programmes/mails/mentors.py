@@ -126,7 +126,9 @@ def sentence_values(mentoring: Mentoring) -> dict[str, object]:
     """Return the placeholder values of these letters."""
     participation, person = mentoring.participation, mentoring.mentor.person
     contact = participation.responsible or participation.cohort.manager
-    is_there = contact.state is PersonState.ACTIVE
+    is_there = contact.state is PersonState.ACTIVE and (
+        contact is participation.responsible or participation.cohort.has_manager
+    )
     return {
         "mentor": person.name,
         "address": person.email,

@@ -56,7 +56,8 @@ NUMBERS: Mapping[str, tuple[str, str]] = {
         N_("Turned down, outside the terms, or still open when the call or cohort was called off."),
     ),
     "selection.withdrawn": (
-        N_("Withdrawn or declined"), N_("By the company, before or after an offer."),
+        N_("Withdrawn or declined"),
+        N_("By the company, before or after an offer, or the offer expired."),
     ),
     "selection.open": (
         N_("Not decided yet"), N_("Being assessed, on the waiting list, or with an open offer."),
@@ -116,7 +117,8 @@ SHARE = N_(
     " closed is left out."
 )
 ADDED_FIGURE = N_(
-    "Companies that have answered since their start. What they answered since then is added up."
+    "Companies that answered the last time they were asked, or closed. What they answered since"
+    " their start is added up."
 )
 AVERAGED = N_("The per cents are the average of the companies; each counts the same.")
 COVERED_AT_LEAST = N_("at least %(counted)s of %(asked)s companies")
@@ -369,7 +371,7 @@ def describe_gaps(report: FunderReport) -> Sequence[str]:
                          " as not achieved."))
         )  # fmt: skip
     if numbers.get("answers.asked", 0) > numbers.get("answers.answered", 0):
-        notes.append(translate(N_("Some requests for figures have no answer yet.")))
+        notes.append(translate(N_("Some requests for figures have no answer.")))
     if numbers.get("hours.by_one"):
         notes.append(
             translate(N_("Some hours with mentors are confirmed by one side only, or were settled"

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import Row, and_, exists, func, or_, select
+from sqlalchemy import Row, and_, case, exists, func, or_, select
 from sqlalchemy.orm import joinedload, raiseload
 from sqlalchemy.orm.interfaces import ORMOption
 
@@ -101,16 +101,23 @@ def milestones_of(ids: Sequence[UUID], *, actor: Actor) -> Mapping[UUID, Sequenc
 
 
 def waiting_applications(cohort: Cohort, *, actor: Actor) -> Sequence[ResultRow]:
-    """Return who was offered a place and who waits for one, the next first: one statement."""
+    """Return who was offered a place and who waits for one, the next first: one statement.
+
+    One that a conflict keeps from the reader has no name, and stays so that the order is true.
+    """
+    is_visible = Application.id.in_(
+        Application.visible_to(actor).with_only_columns(Application.id).correlate(None)
+    )
     states = (ApplicationState.OFFERED, ApplicationState.WAITLISTED)
     is_open = and_(Offer.application_id == Application.id, Offer.state == OfferState.OPEN)
     statement = (
-        Application.visible_to(actor)
+        select(Application)
         .join(Application.call)
         .outerjoin(Offer, is_open)
         .where(Call.cohort_id == cohort.id, Application.state.in_(states))
         .with_only_columns(
-            Application.id, Application.applicant_name, Application.state,
+            case((is_visible, Application.applicant_name)).label("applicant_name"),
+            Application.id, Application.state,
             Application.waiting_rank, Application.organisation_id, Call.zone, Offer.expires_at,
         )
         .order_by(Application.waiting_rank, Application.submitted_at, Application.id)
@@ -314,6 +321,14 @@ def nothing_to_sign(cohort: Cohort) -> Sequence[Participation]:
         ~entered,
     )
     return db.session.scalars(statement).all()
+
+
+def waits_for_agreement(participation: Participation) -> bool:
+    """Tell whether a company that was taken in is to sign an agreement that is not written yet."""
+    if participation.agreement_id or participation.application_id:
+        return False
+    is_new = participation.state is ParticipationState.ONBOARDING
+    return is_new and participation in nothing_to_sign(participation.cohort)
 
 
 def cohorts_attended(organisation_id: UUID) -> Sequence[Cohort]:

@@ -133,6 +133,17 @@ def booked_sessions(participation: Participation, *, now: datetime) -> Sequence[
     return db.session.scalars(statement).all()
 
 
+def booked_by_company(organisation_id: UUID, *, now: datetime) -> Sequence[MentorSession]:
+    """Return what a company has booked in all its cohorts and is still to come."""
+    places = select(Participation.id).where(Participation.organisation_id == organisation_id)
+    statement = sessions_of(
+        MentorSession.participation_id.in_(places),
+        MentorSession.state == SessionState.BOOKED,
+        MentorSession.starts_at > now,
+    )
+    return db.session.scalars(statement).all()
+
+
 def sessions_to_report(mentor: Mentor, *, now: datetime) -> Sequence[MentorSession]:
     """Return the times of which a mentor has not said what became of them, the oldest first."""
     statement = sessions_of(

@@ -20,6 +20,7 @@ from portal.models import (
     FormState,
     FormVersion,
     Measure,
+    Person,
 )
 from portal.platform import audit, mail
 from portal.platform.audit import About
@@ -125,11 +126,13 @@ def edit_call(call: Call, terms: CallTerms, *, version: int, actor: Actor, now: 
     if reason := rules.deadline_moved(call, terms.closes_at, now=now):
         raise Mistake("closes_at", reason)
     require_stages_after(call, terms)
-    before = call.closes_at
+    before, contact_id = call.closes_at, call.contact_id
     with deadlines.announcing_later_answers(call, now=now):
         for name, value in asdict(terms).items():
             setattr(call, name, value)
     deadlines.announce_deadline(call, before=before, now=now)
+    if call.contact_id not in {contact_id, actor.id}:
+        mail.queue(letters.contact_notice(call, db.session.get_one(Person, call.contact_id)))
     about = About(details={"closes_at": terms.closes_at.isoformat()})
     audit.record(ProgrammeAction.CALL_EDITED, call, actor=actor, now=now, about=about)
 

@@ -45,6 +45,7 @@ from portal.programmes.rules import cohorts as rules
 from portal.programmes.service import mentorings, milestones, support
 from portal.programmes.service.cohort_sessions import calendars_follow
 from portal.programmes.service.figure_requests import count_as_end
+from portal.programmes.service.mentor_sessions import booked_times_follow
 from portal.programmes.service.start_requirements import require_start
 from portal.programmes.workflow import APPLICATION, PARTICIPATION
 
@@ -178,7 +179,10 @@ def name_responsible(
     if participation.responsible_id == person_id:
         return
     person = db.session.get_one(Person, person_id)
-    with calendars_follow(participation.cohort, now=now):
+    with (
+        booked_times_follow(participation.organisation_id, now=now),
+        calendars_follow(participation.cohort, now=now),
+    ):
         participation.responsible = person
     about = audit_context(participation, actor=actor, note=person.name)
     audit.record(CohortAction.RESPONSIBLE_NAMED, participation, actor=actor, now=now, about=about)

@@ -1,6 +1,7 @@
 """Mentor sessions: opening, booking, moving and cancelling."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from uuid import UUID
@@ -21,12 +22,12 @@ from portal.models import (
 from portal.platform import audit, language, mail
 from portal.platform.audit import About
 from portal.platform.locks import lock
-from portal.platform.versions import require_version
+from portal.platform.versions import bump_version, require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import MentorAction
 from portal.programmes.mails import mentor_sessions as letters
 from portal.programmes.queries import mentor_sessions as queries
-from portal.programmes.queries.mentor_people import people_of_session
+from portal.programmes.queries.mentor_people import people_of_company, people_of_session
 from portal.programmes.queries.organisations import lock_organisation
 from portal.programmes.rules.mentor_sessions import MOST_AT_ONCE, OfficeHours, overlaps
 from portal.programmes.service.locks import require_in_cohort
@@ -337,6 +338,25 @@ def cancel_all_of_company(participation: Participation, *, actor: Actor, now: da
     """Cancel what a company has booked, with whichever mentor."""
     for session in queries.booked_sessions(participation, now=now):
         give_back(session, actor=actor, now=now)
+
+
+@contextmanager
+def booked_times_follow(organisation_id: UUID, *, now: datetime) -> Iterator[None]:
+    """Send a company's times to whom the block brings in, and take them from whom it lets go."""
+    booked = queries.booked_by_company(organisation_id, now=now)
+    readers = {session: people_of_company(session, now=now) for session in booked}
+    yield
+    for session, before in readers.items():
+        db.session.flush()  # so that the participation has the id of who is responsible now
+        after = people_of_company(session, now=now)
+        if {*before} == {*after}:
+            continue
+        lock(session)
+        if session.state is SessionState.BOOKED:
+            bump_version(session)  # a calendar ignores an entry that is no newer than its own
+            db.session.flush()
+            come, go = [p for p in after if p not in before], [p for p in before if p not in after]
+            mail.queue(*letters.booking_confirmation(session, come), *letters.releases(session, go))
 
 
 def give_back(session: MentorSession, *, actor: Actor, now: datetime) -> None:

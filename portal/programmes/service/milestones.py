@@ -131,10 +131,14 @@ def edit(
     details = {"from": milestone.due_on.isoformat(), "to": words.due_on.isoformat()}
     details |= earlier_words(milestone, words)
     former = milestone.description if milestone.description != words.description else ""
-    before = milestone.due_on
+    before, owner_id = milestone.due_on, milestone.owner_id
     for name, value in asdict(words).items():
         setattr(milestone, name, value)
     remind_anew(milestone, now=now)
+    if words.owner_id and words.owner_id not in {owner_id, actor.id}:
+        mail.queue_to_notified(
+            letters.owner_notice(milestone, db.session.get_one(Person, words.owner_id))
+        )
     if milestone.due_on != before and not actor.belongs_to(participation.organisation_id):
         mail.queue(*letters.milestone_moved(milestone, people_to_notify(milestone, now=now)))
     about = audit_context(milestone, actor=actor, note=former, details=details)

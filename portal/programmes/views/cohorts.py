@@ -158,6 +158,7 @@ def participation(participation: Participation) -> ResponseReturnValue:
         takes_part=policy.takes_part(actor, participation), guides=guides,
         closed=closure_figure(record_to_use(participation.organisation)) if guides else None,
         has_desk=guides and support_queries.brings_desk(participation),
+        waits_for_agreement=guides and queries.waits_for_agreement(participation),
         signs=policy.signs(actor, participation), is_told=is_told(participation),
         signers=() if guides else queries.people_to_sign(participation, now=now),
         joined_because=queries.why_it_joined(participation) if participation.left_on else "",

@@ -57,6 +57,14 @@ class WholeField(IntegerField):  # type: ignore[misc]  # WTForms has no type hin
             raise ValueError(_("This number is too large."))
 
 
+class PercentField(WholeField):
+    """A whole per cent, with or without its sign."""
+
+    def process_formdata(self, valuelist: Sequence[str]) -> None:
+        """Drop the sign."""
+        super().process_formdata([typed.strip().removesuffix("%") for typed in valuelist])
+
+
 class Trimmed(StringField):  # type: ignore[misc]  # WTForms has no type hints
     """One line of text without spaces around it."""
 

@@ -59,3 +59,13 @@ def test_an_unconfirmed_organisation_takes_no_other_place_by_itself(browser, mak
     browser.sign_in(make.colleague(firm))
     page = browser.fill("events.change_ticket", stand, id=place.id, expect=422)
     assert "The event team decides" in page.select_one("#ticket_id-error").text
+
+
+def test_a_refused_approval_of_several_says_whom_it_is_about(browser, make):
+    event = make.Event(needs_approval=True, past=True)
+    asking = make.delegate(make.ticket(event, 5), "requested")
+    browser.sign_in(make.staff("events"))
+    page = browser.send(
+        "events.deal_with_ticked", {"ids": [asking.id]}, slug=event.slug, expect=409
+    )
+    assert f"Nobody was approved, because {asking.name} could not be." in page.text

@@ -15,6 +15,7 @@ from portal.models import (
     SuccessionState,
 )
 from tests.factories.members import LONG_AGO, today
+from tests.feature.members.import_steps import checked, csv
 
 
 @pytest.fixture
@@ -146,3 +147,17 @@ def test_who_grew_while_lapsed_is_not_renewed_in_too_small_a_kind(browser, make)
     assert "3" in page.select_one("#tier-error").text
     long_ago = {"to_on": f"{today() - timedelta(days=95)}"}
     browser.fill("members.renew", long_ago, slug=organisation.slug)
+
+
+def test_both_who_confirm_a_list_hear_of_the_own_row_of_the_first(browser, session, make, work):
+    make.MembershipTier(code="gold", two_approve=True)
+    first = make.staff("membership")
+    make.Affiliation(person=first, organisation=make.Organisation(display_name="Egen"))
+    browser.sign_in(first)
+    names = csv(["Bedrift"], ["Egen"], ["Nord"])
+    row = checked(browser, session, work, names, tier="gold", from_on="2026-01-01")
+    assert "two colleagues have to" in browser.get("members.member_import", id=row.id).main.text
+    browser.press("members.member_import", "Confirm as the first", id=row.id)
+    browser.sign_in(make.staff("membership"))
+    page = browser.get("members.member_import", id=row.id)
+    assert "left out if they begin a membership: 2." in page.main.text

@@ -304,7 +304,7 @@ def test_who_was_not_reached_or_was_let_off_has_not_answered(
         ("Ask", "Not answered"), ("Bjork", "Asked back"), ("Cedar", "Not needed"),
         ("Dun", "Not reached"), ("Ask", "Not reached"),
     ]  # fmt: skip
-    assert "Some requests for figures have no answer yet." in page.text
+    assert "Some requests for figures have no answer." in page.text
 
 
 def test_the_page_says_how_far_the_worker_has_come(

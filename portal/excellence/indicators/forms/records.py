@@ -22,7 +22,14 @@ from portal.excellence.indicators.service.office import PostWords
 from portal.models import Cluster, EvidenceDocument, OfficePost
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.choices import as_id, as_optional_id, keep_choice
-from portal.web.forms.fields import DayField, Label, MaxLength, NewKey, Trimmed, WholeField
+from portal.web.forms.fields import (
+    DayField,
+    Label,
+    MaxLength,
+    NewKey,
+    PercentField,
+    Trimmed,
+)
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.uploads import UploadField
 
@@ -159,7 +166,7 @@ class PostFields(Form):
     )
     title = Trimmed(_("What do they do?"), [DataRequired(_("Write what they do.")), LINE],
                     description=_("Such as “Adviser”."))  # fmt: skip
-    percent = WholeField(
+    percent = PercentField(
         _("Share of a full post"),
         [InputRequired(_("Write a number.")), NumberRange(1, 100, _("Write 1 to 100."))],
     )

@@ -29,6 +29,7 @@ from portal.web.forms.fields import (
     DisplayValue,
     MaxLength,
     NewKey,
+    PercentField,
     Prose,
     Trimmed,
     WholeField,
@@ -66,7 +67,7 @@ class SetForm(Form):
     most_points = WholeField(
         _("Most points for an indicator"), [InputRequired(NEEDED), NumberRange(1, 100, NEEDED)]
     )
-    pass_percent = WholeField(
+    pass_percent = PercentField(
         _("Share of all points needed to pass"),
         [InputRequired(NEEDED), NumberRange(1, 100, NEEDED)],
     )

@@ -13,6 +13,7 @@ from uuid_utils.compat import uuid7
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
+from portal.governance.bodies.queries.seats import has_left
 from portal.governance.meetings.service.resolutions import next_number
 from portal.governance.strategy import mails, rules
 from portal.governance.strategy.audit_actions import StrategyAuditAction
@@ -403,6 +404,13 @@ def remove_readings(action: StrategyAction, day: date, *, actor: Actor, now: dat
 def hand_over(action: StrategyAction, owner_id: UUID, *, actor: Actor, now: datetime) -> None:
     """Let somebody else answer for an action, also of a version that is adopted."""
     is_new = owner_id not in (action.owner_id, actor.id)
+    if (
+        action.owner_id not in (owner_id, actor.id)
+        and action.aim.strategy.state in queries.ONCE_IN_FORCE
+    ):
+        still_here = select(Person).where(Person.id == action.owner_id, ~has_left(now=now))
+        if former := db.session.scalar(still_here):
+            mail.queue_to_notified(mails.taken_over(action, former))
     copies = select(StrategyAction).join(StrategyAction.aim).join(StrategyAim.strategy)
     in_drafts = copies.where(
         StrategyAction.first_id == action.history_id,

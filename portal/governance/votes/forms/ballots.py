@@ -21,6 +21,7 @@ from portal.web.forms.fields import (
     MaxLength,
     NewKey,
     OneLanguage,
+    PercentField,
     Prose,
     Trimmed,
     WholeField,
@@ -85,7 +86,7 @@ class BallotFields(ReplacementMixin, Form):
         default=BallotMajority.SIMPLE,
         validators=[InputRequired()],
     )
-    quorum_percent = WholeField(
+    quorum_percent = PercentField(
         _("Quorum"),
         default=0,
         description=_(

@@ -40,7 +40,7 @@ def test_staff_read_when_a_letter_reaches_nobody(browser, session, team, founder
     browser.sign_in(team)
     browser.press("programmes.figure_request", "Send the letter again", id=figure_request.id)
     page = browser.get("programmes.figure_request", id=figure_request.id)
-    assert "Nobody could be written to." in page.text
+    assert "Nobody who can be written to now." in page.text
     assert mails(session) == before
 
 

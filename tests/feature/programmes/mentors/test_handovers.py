@@ -1,0 +1,76 @@
+"""What changes hands half-way: whoever takes over is told, and nobody is sent to who has left."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import Affiliation, MentorSession, OutgoingMail, StaffGrant
+from tests.factories.base import days
+from tests.feature.programmes.mentors.test_time_ahead import entries
+from tests.feature.programmes.records import mails
+
+
+@pytest.fixture
+def planned(browser, session, mentoring, ola):
+    browser.sign_in(ola)
+    when = {"starts_at": f"{days(10):%Y-%m-%d}T10:00"}
+    browser.fill("mentors.plan_session", when, id=mentoring.id)
+    return session.scalars(select(MentorSession)).one()
+
+
+def test_a_booked_time_goes_to_whoever_becomes_responsible(
+    browser, make, session, planned, place, founder, company
+):
+    successor = make.colleague(company, "member")
+    browser.sign_in(founder)
+    browser.send("programmes.name_responsible", {"responsible_id": str(successor.id)}, id=place.id)
+    (_, sent), (method, taken) = entries(session, founder)
+    assert (method, taken > sent) == ("CANCEL", True)
+    assert entries(session, successor) == [("REQUEST", taken)]
+
+
+def test_a_booked_time_leaves_the_calendar_of_who_leaves_the_company(
+    browser, make, session, planned, founder, company
+):
+    head = make.colleague(company, "administrator")
+    role = session.scalars(select(Affiliation).filter_by(person_id=founder.id)).one()
+    browser.sign_in(head)
+    browser.send("members.end_affiliation", id=role.id)
+    assert [method for method, _ in entries(session, founder)] == ["REQUEST", "CANCEL"]
+    assert [method for method, _ in entries(session, head)] == ["REQUEST"]
+
+
+def test_nobody_is_sent_to_a_manager_who_has_left_the_team(
+    browser, session, team, colleague, place, mentor, founder
+):
+    place.responsible = None
+    browser.sign_in(founder)
+    assert team.email in browser.get("programmes.participation", id=place.id).text
+    role = session.scalars(select(StaffGrant).filter_by(person_id=team.id)).one()
+    role.starts_at, role.ends_at = days(-50), days(-1)
+    assert team.email not in browser.get("programmes.participation", id=place.id).text
+    browser.sign_in(colleague)
+    terms = {"goal": "Sell", "mentor_id": str(mentor.id), "hours": "1"}
+    browser.fill("mentors.match", terms, id=place.id)
+    texts = " ".join(" ".join(session.scalars(select(OutgoingMail.text))).split())
+    assert "Write to the programme team" in texts
+
+
+def test_the_new_owner_of_a_milestone_is_told_once(browser, make, session, team, place, company):
+    milestone = make.Milestone(participation=place, title="Pilot", due_on=days(2).date())
+    owner = make.colleague(company, "member")
+    browser.sign_in(team)
+    for _time in range(2):
+        browser.fill("programmes.edit_milestone", {"owner_id": str(owner.id)}, id=milestone.id)
+    assert mails(session) == [(owner.email, "You answer for “Pilot”")]
+
+
+def test_the_new_contact_of_a_call_is_told_unless_they_took_it(
+    browser, make, session, team, colleague
+):
+    call = make.Call(contact=team, title_en="Spring")
+    browser.sign_in(team)
+    for contact in (colleague, colleague, team):
+        browser.fill("programmes.edit_call", {"contact_id": str(contact.id)}, id=call.id)
+    assert mails(session) == [(colleague.email, "You answer for the call “Spring” now")]
+    assert f"/programmes/manage/calls/{call.id}" in session.scalar(select(OutgoingMail.text))
+    assert browser.client.get(f"/programmes/manage/calls/{call.id}").status_code == 200
