@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import ApplicationState, ConflictState, OutgoingMail
+from portal.models import ApplicationState, ConflictState, OutgoingMail, Strategy
 from tests.factories.base import days
 
 
@@ -56,3 +56,26 @@ def test_a_quorum_is_read_with_its_sign(browser, make, typed):
     browser.sign_in(make.staff("membership"))
     browser.fill("governance.edit_body", {"quorum_percent": typed}, slug=board.slug)
     assert board.quorum_percent == 60
+
+
+def test_an_action_that_changes_hands_with_a_version_is_told_to_both(browser, make, session):
+    former, following = make.BodySeat().person, make.staff("editor")
+    before = make.StrategyAction(owner=former).aim.strategy
+    browser.sign_in(make.staff("membership"))
+    years = {"first_year": str(before.first_year), "last_year": str(before.last_year)}
+    browser.fill("governance.begin_strategy", {"title_en": "Amended"} | years)
+    draft = session.scalars(select(Strategy).filter_by(state="draft")).one()
+    draft.aims[0].actions[0].owner = following
+    adopted = make.Resolution(decided_on=days(0).date())
+    browser.fill("governance.adopt_strategy", {"resolution_id": str(adopted.id)}, id=draft.id)
+    assert {*session.scalars(select(OutgoingMail.recipient))} == {former.email, following.email}
+
+
+def test_the_new_contact_of_an_event_is_told_once(browser, make, session):
+    event, contact = make.Event(title_en="IBC"), make.staff("events")
+    make.ticket(event, 5)
+    browser.sign_in(make.staff("events"))
+    for _time in range(2):
+        browser.fill("events.edit_event", {"contact_id": str(contact.id)}, slug=event.slug)
+    letters = session.execute(select(OutgoingMail.recipient, OutgoingMail.subject)).all()
+    assert letters == [(contact.email, "You answer for “IBC” now")]

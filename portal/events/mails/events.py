@@ -37,6 +37,19 @@ def to_coordinator(event: Event, person: Person, words: LetterTemplate, **more: 
     )
 
 
+def contact_notice(event: Event, contact: Person) -> Letter:
+    """Tell somebody of the team that they answer for an event from now on."""
+    values = about_event(event)
+    text = N_("Your name and address stand on the page of “%(event)s”, and delegates write to you.")
+    return Letter(
+        **mail.to(contact),
+        subject=Sentence(N_("You answer for “%(event)s” now"), values),
+        paragraphs=(Sentence(text, values),),
+        button=(OPEN_EVENT, mail.link(f"/events/{event.slug}/manage")),
+        why=CONTACT,
+    )
+
+
 def move_letter(event: Event, person: Person) -> Letter:
     """Tell a coordinator that an event has moved."""
     words = LetterTemplate(

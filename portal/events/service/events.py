@@ -14,6 +14,7 @@ from portal.core.slugs import distinct, slug
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.events import policy, rules, zones
 from portal.events.audit_actions import EventAction
+from portal.events.mails.events import contact_notice
 from portal.events.queries.delegates import largest_delegation
 from portal.events.queries.due import CLOSING_RULE, closing_rule
 from portal.events.service import notifications, place_aid
@@ -28,12 +29,13 @@ from portal.models import (
     Event,
     EventState,
     MembershipTier,
+    Person,
     Registration,
     Reminder,
     UnconfirmedRegistration,
     initiative_event,
 )
-from portal.platform import audit, files
+from portal.platform import audit, files, mail
 from portal.platform.audit import About
 from portal.platform.files import Upload
 from portal.platform.language import day_of
@@ -144,7 +146,14 @@ def make_event(
     db.session.flush()
     put_picture(event, picture, actor=actor)
     audit.record(EventAction.MADE, event, actor=actor, now=now)
+    notify_contact(event, actor=actor)
     return event
+
+
+def notify_contact(event: Event, former_id: UUID | None = None, *, actor: Actor) -> None:
+    """Write to whoever answers for an event from now on, unless they took it themselves."""
+    if event.contact_id not in {former_id, actor.id}:
+        mail.queue(contact_notice(event, db.session.get_one(Person, event.contact_id)))
 
 
 def edit_event(
@@ -172,8 +181,10 @@ def edit_event(
         require_maximum(terms.max_per_organisation, largest_delegation(event.id))
     if event.address != terms.address:
         event.sequence += 1
+    former_id = event.contact_id
     for name, value in terms.columns().items():
         setattr(event, name, value)
+    notify_contact(event, former_id, actor=actor)
     event.tiers = tiers_of(terms.tier_ids)
     put_picture(event, picture, actor=actor)
     event.updated_at = now

@@ -129,6 +129,14 @@ def merge(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now:
     """Merge the duplicate into the survivor. The caller checks rights."""
     readers = people_to_notify(duplicate.id, true(), now=now)
     mail.queue(*organisations_merged(survivor, duplicate, readers, now=now))
+    with signals.around(signals.ROLES_CHANGING, duplicate.id, now=now):
+        absorb(survivor, duplicate, actor=actor, now=now)
+        db.session.flush()
+        db.session.expire_all()  # rows were moved by statements, and the watchers read them again
+
+
+def absorb(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now: datetime) -> None:
+    """End what the duplicate cannot keep, and move the rest to the survivor."""
     roles.end_roles(survivor, duplicate, actor=actor, now=now)
     roles.lapse_requests(survivor, duplicate, actor=actor, now=now)
     revoke_invitations(duplicate, actor=actor, now=now)

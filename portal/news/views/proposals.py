@@ -59,6 +59,7 @@ def proposal(article: Article) -> ResponseReturnValue:
         if unanswered
         else queries.version_of_proposer(article),
         unanswered=unanswered,
+        readers=queries.proposers(article, now=now) if unanswered else (),
         phase=rules.phase(article, now=now),
         moves={move.name for move in ARTICLE.open_to(article, actor=actor)},
         may_edit=policy.editor(actor),

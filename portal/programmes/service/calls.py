@@ -112,7 +112,14 @@ def make_call(
         copies.copy_questions(published or question_queries.newest_form(like, actor=actor), form)
         programmes.copy_agreement(like.cohort, cohort, actor=actor, now=now)
     audit.record(ProgrammeAction.CALL_MADE, call, actor=actor, now=now)
+    notify_contact(call, actor=actor)
     return call
+
+
+def notify_contact(call: Call, *, actor: Actor) -> None:
+    """Write to whoever answers for a call from now on, unless they took it themselves."""
+    if call.contact_id != actor.id:
+        mail.queue(letters.contact_notice(call, db.session.get_one(Person, call.contact_id)))
 
 
 def edit_call(call: Call, terms: CallTerms, *, version: int, actor: Actor, now: datetime) -> None:
@@ -131,8 +138,8 @@ def edit_call(call: Call, terms: CallTerms, *, version: int, actor: Actor, now: 
         for name, value in asdict(terms).items():
             setattr(call, name, value)
     deadlines.announce_deadline(call, before=before, now=now)
-    if call.contact_id not in {contact_id, actor.id}:
-        mail.queue(letters.contact_notice(call, db.session.get_one(Person, call.contact_id)))
+    if call.contact_id != contact_id:
+        notify_contact(call, actor=actor)
     about = About(details={"closes_at": terms.closes_at.isoformat()})
     audit.record(ProgrammeAction.CALL_EDITED, call, actor=actor, now=now, about=about)
 

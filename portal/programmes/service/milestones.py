@@ -89,10 +89,19 @@ def plan_and_announce(
 
 
 def announce(planned: Sequence[Milestone], *, actor: Actor, now: datetime) -> None:
-    """Tell a company of new milestones with one owner, unless it planned them itself."""
+    """Tell a company of new milestones with one owner; only that one if it planned them itself."""
+    db.session.flush()
     if not actor.belongs_to(planned[0].participation.organisation_id):
-        db.session.flush()
         mail.queue(*letters.new_milestones(planned, people_to_notify(planned[0], now=now)))
+        return
+    for milestone in planned:
+        notify_owner(milestone, actor=actor)
+
+
+def notify_owner(milestone: Milestone, *, actor: Actor) -> None:
+    """Write to whoever sees to a milestone from now on, unless they took it themselves."""
+    if milestone.owner and milestone.owner_id != actor.id:
+        mail.queue_to_notified(letters.owner_notice(milestone, milestone.owner))
 
 
 def add(
@@ -135,10 +144,10 @@ def edit(
     for name, value in asdict(words).items():
         setattr(milestone, name, value)
     remind_anew(milestone, now=now)
-    if words.owner_id and words.owner_id not in {owner_id, actor.id}:
-        mail.queue_to_notified(
-            letters.owner_notice(milestone, db.session.get_one(Person, words.owner_id))
-        )
+    db.session.flush()
+    db.session.expire(milestone, ["owner"])
+    if milestone.owner_id != owner_id:
+        notify_owner(milestone, actor=actor)
     if milestone.due_on != before and not actor.belongs_to(participation.organisation_id):
         mail.queue(*letters.milestone_moved(milestone, people_to_notify(milestone, now=now)))
     about = audit_context(milestone, actor=actor, note=former, details=details)

@@ -150,8 +150,7 @@ def participation(participation: Participation) -> ResponseReturnValue:
     actor, now = current_actor(), request_time()
     guides = policy.guides(actor, participation)
     return render_template(
-        "programmes/cohorts/participation.html",
-        participation=participation,
+        "programmes/cohorts/participation.html", participation=participation,
         milestones=queries.milestones(participation, actor=actor),
         moves=PARTICIPATION.open_to(participation, actor=actor),
         returns=participation.left_on and participation.cohort.state not in OVER,

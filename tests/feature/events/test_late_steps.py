@@ -68,7 +68,7 @@ def test_behind_a_long_waiting_list_no_number_is_promised(app, browser, session,
     session.commit()
     with app.app_context():
         path = f"/events/registrations/by-link/{link_token(pending)}"
-    assert "more than 100 people wait" in browser.open("GET", path).select_one(".lead").text
+    assert "More than 100 people wait" in browser.open("GET", path).select_one(".lead").text
 
 
 @pytest.mark.parametrize(

@@ -447,7 +447,10 @@ def test_figures_are_told_from_the_start_to_now(
 
 @pytest.mark.parametrize(
     ("before", "said"),
-    [(6_00, "Companies whose figure is known both times"), (None, "Companies that have answered")],
+    [
+        (6_00, "Companies whose figure is known both times"),
+        (None, "Companies that answered the last time"),
+    ],
 )
 def test_what_adds_up_is_explained_as_what_came_since_the_start(app, before, said):
     figure = ReportNumber(key="figure.loans", name={"en": "Loans"}, value=9_00, before=before)

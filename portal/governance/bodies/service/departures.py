@@ -33,7 +33,8 @@ def end_with_affiliation(person_id: UUID, organisation_id: UUID, *, now: datetim
         SeatRequest.person_id == person_id,
         SeatRequest.organisation_id == organisation_id,
     )
-    close_requests(*own_requests, now=now)
+    closed = close_requests(*own_requests, now=now)
+    mail.queue_to_notified(*(mails.request_declined_letter(each, "") for each in closed))
     waiting = [seat for seat in ended if seat.awaits_successor]
     if waiting:
         people = representatives(organisation_id, but=person_id)

@@ -54,7 +54,7 @@ from portal.platform import audit, language, mail, newcomers, signals
 from portal.platform.audit import About
 from portal.platform.auth.roles import in_force
 from portal.platform.newcomers import InvitedPerson
-from portal.platform.organisations import require_unmerged
+from portal.platform.organisations import has_left, require_unmerged
 
 ENDED = "ended"
 #: The reminder rule for an ended term, and how long after its end the letter is still sent.
@@ -356,8 +356,9 @@ def own_organisation(
     if belongs(person, seat.organisation_id, now=now):
         return seat.organisation_id
     for held in (*others, seat, *queries.open_seats(seat.body, now=now)):
-        if held.person_id == person.id:
-            return held.organisation_id
+        sat_for = held.organisation_id
+        if held.person_id == person.id and not (sat_for and has_left(person.id, sat_for, now=now)):
+            return sat_for
     if seat.organisation_id is None:
         return None
     own = select(Affiliation.organisation_id).where(

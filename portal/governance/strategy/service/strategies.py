@@ -319,16 +319,27 @@ def adopt(strategy: Strategy, resolution: Resolution, *, actor: Actor, now: date
     if before:
         replaced = About(step=STRATEGY.make("replace", before, actor=actor, now=now))
         audit.record(StrategyAuditAction.REPLACED, before, actor=actor, now=now, about=replaced)
-        notify_new_owners(before, strategy, actor=actor)
     put_in_force(strategy, resolution, actor=actor, now=now)
+    if before:
+        notify_new_owners(before, strategy, actor=actor, now=now)
 
 
-def notify_new_owners(before: Strategy, strategy: Strategy, *, actor: Actor) -> None:
-    """Tell those who take over an action with a new version: its last figure keeps desks quiet."""
+def notify_new_owners(before: Strategy, strategy: Strategy, *, actor: Actor, now: datetime) -> None:
+    """Tell of actions that change hands with a new version: their last figures keep desks quiet."""
     owners = {each.history_id: each.owner_id for aim in before.aims for each in aim.actions}
     for action in (each for aim in strategy.aims for each in aim.actions):
-        if action.owner_id not in (owners.get(action.history_id, action.owner_id), actor.id):
-            mail.queue(mails.handed_over(action, db.session.get_one(Person, action.owner_id)))
+        notify_owners(action, owners.get(action.history_id, action.owner_id), actor=actor, now=now)
+
+
+def notify_owners(action: StrategyAction, former_id: UUID, *, actor: Actor, now: datetime) -> None:
+    """Tell who answers for an action now, and who did so in the strategy in force."""
+    if action.owner_id not in (former_id, actor.id):
+        mail.queue(mails.handed_over(action, db.session.get_one(Person, action.owner_id)))
+    in_force = action.aim.strategy.state in queries.ONCE_IN_FORCE
+    if in_force and former_id not in (action.owner_id, actor.id):
+        still_here = select(Person).where(Person.id == former_id, ~has_left(now=now))
+        if former := db.session.scalar(still_here):
+            mail.queue_to_notified(mails.taken_over(action, former))
 
 
 def adopt_first(
@@ -403,14 +414,7 @@ def remove_readings(action: StrategyAction, day: date, *, actor: Actor, now: dat
 
 def hand_over(action: StrategyAction, owner_id: UUID, *, actor: Actor, now: datetime) -> None:
     """Let somebody else answer for an action, also of a version that is adopted."""
-    is_new = owner_id not in (action.owner_id, actor.id)
-    if (
-        action.owner_id not in (owner_id, actor.id)
-        and action.aim.strategy.state in queries.ONCE_IN_FORCE
-    ):
-        still_here = select(Person).where(Person.id == action.owner_id, ~has_left(now=now))
-        if former := db.session.scalar(still_here):
-            mail.queue_to_notified(mails.taken_over(action, former))
+    former_id, state = action.owner_id, action.aim.strategy.state
     copies = select(StrategyAction).join(StrategyAction.aim).join(StrategyAim.strategy)
     in_drafts = copies.where(
         StrategyAction.first_id == action.history_id,
@@ -420,8 +424,8 @@ def hand_over(action: StrategyAction, owner_id: UUID, *, actor: Actor, now: date
     for each in (action, *db.session.scalars(in_drafts)):  # or adopting a draft would undo it
         each.owner_id = owner_id
     audit.record(StrategyAuditAction.HANDED_OVER, action, actor=actor, now=now)
-    if is_new:
-        mail.queue(mails.handed_over(action, db.session.get_one(Person, owner_id)))
+    if state is not StrategyState.REPLACED:
+        notify_owners(action, former_id, actor=actor, now=now)
 
 
 def write_review(

@@ -88,10 +88,11 @@ class AssignForm(Form):
             SelectChoice(str(each.id), each.name)
             for each in applications.handlers(now=request_time())
         ]
-        if row.handler_id is None:
+        is_handled = str(row.handler_id) in {each.value for each in form.handler.choices}
+        if not is_handled:
             form.handler.choices.insert(0, SelectChoice("", _("Nobody yet")))
         if not form.is_submitted():
-            form.handler.data = str(row.handler_id) if row.handler_id else ""
+            form.handler.data = str(row.handler_id) if is_handled else ""
         return form
 
     def chosen_handler_id(self) -> UUID:

@@ -7,6 +7,7 @@ from datetime import datetime
 from sqlalchemy import ColumnElement
 from sqlalchemy.orm import aliased
 
+from portal.members.memberships.queries.applications import select_handlers
 from portal.models import (
     DECIDED_JOINING,
     QUEUED_JOINING,
@@ -75,8 +76,9 @@ def order_of(filters: ApplicationFilter) -> Order:
 def select_applications(filters: ApplicationFilter, *, actor: Actor, now: datetime) -> AnySelect:
     """Select the applications that were sent and fit.
 
-    Nobody handles those of organisations that they belong to.
+    Nobody handles those of organisations that they belong to, or after leaving the staff.
     """
+    able = select_handlers(now=now).with_only_columns(Person.id)
     rows = (
         MembershipApplication.visible_to(actor)
         .with_only_columns(
@@ -97,7 +99,7 @@ def select_applications(filters: ApplicationFilter, *, actor: Actor, now: dateti
         )
         .join(Organisation, Organisation.id == MembershipApplication.organisation_id)
         .join(MembershipTier, MembershipTier.id == MembershipApplication.tier_id)
-        .outerjoin(Handler, Handler.id == MembershipApplication.handler_id)
+        .outerjoin(Handler, (Handler.id == MembershipApplication.handler_id) & Handler.id.in_(able))
         .where(
             *in_state(filters.show, now=now),
             MembershipApplication.organisation_id.not_in(actor.organisation_ids),
@@ -106,7 +108,7 @@ def select_applications(filters: ApplicationFilter, *, actor: Actor, now: dateti
     if filters.whose == MINE:
         return rows.where(MembershipApplication.handler_id == actor.id)
     if filters.whose == NOBODYS:
-        return rows.where(MembershipApplication.handler_id.is_(None))
+        return rows.where(Handler.id.is_(None))
     return rows
 
 

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import Row, and_, exists, or_, select, tuple_
+from sqlalchemy import Row, Select, and_, exists, or_, select, tuple_
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
@@ -134,14 +134,25 @@ def own_applications(*, actor: Actor) -> Sequence[ResultRow]:
     return db.session.execute(rows).all()
 
 
-def handlers(*, now: datetime) -> Sequence[Person]:
-    """Return who looks after membership now: they may be given an application."""
+def select_handlers(*, now: datetime) -> Select[Person]:
+    """Select who looks after membership now: they may be given an application."""
     granted = select(StaffGrant.person_id).where(
         *in_force(StaffGrant, now=now),
         StaffGrant.role.in_((StaffRole.MEMBERSHIP, StaffRole.ADMINISTRATOR)),
     )
-    rows = select(Person).where(Person.state == PersonState.ACTIVE, Person.id.in_(granted))
-    return db.session.scalars(rows.order_by(Person.name_key, Person.id)).all()
+    return select(Person).where(Person.state == PersonState.ACTIVE, Person.id.in_(granted))
+
+
+def handlers(*, now: datetime) -> Sequence[Person]:
+    """Return who may be given an application, by name."""
+    return db.session.scalars(select_handlers(now=now).order_by(Person.name_key, Person.id)).all()
+
+
+def handler_of(row: MembershipApplication, *, now: datetime) -> Person | None:
+    """Return who looks after an application: nobody once its handler has left the staff."""
+    if row.handler_id is None:
+        return None
+    return db.session.scalar(select_handlers(now=now).where(Person.id == row.handler_id))
 
 
 def organisation(id: UUID, *, actor: Actor) -> Organisation:

@@ -71,14 +71,14 @@ def price_for(
 
 
 def first_day_without_price(prices: Sequence[TierPrice], *, today: date) -> date | None:
-    """Return the first day from today on which a price ends and leaves some size without one."""
+    """Return the first day from today on which a size has no price, though it had one."""
+    ends = [(row.band, max(row.to_on, today)) for row in prices if row.to_on]
     gaps = (
-        row.to_on
-        for row in prices
+        day
+        for band, day in ends
         for size in SizeClass
-        if row.to_on and row.to_on >= today
-        if row.band in {PriceBand.of(size.value), PriceBand.ANY}
-        if price_for(prices, size, today=row.to_on) is None
+        if band in {PriceBand.of(size.value), PriceBand.ANY}
+        if price_for(prices, size, today=day) is None
     )
     return min(gaps, default=None)
 

@@ -64,11 +64,11 @@ def require_handler(row: MembershipApplication, *, actor: Actor) -> None:
         raise NotAllowed
 
 
-def lock_for_staff(row: MembershipApplication, *, actor: Actor) -> None:
+def lock_for_staff(row: MembershipApplication, *, actor: Actor, now: datetime) -> None:
     """Lock an application for an action of staff; the first to act becomes its handler."""
     lock_application(row)
     require_handler(row, actor=actor)
-    if row.handler_id is None:
+    if row.handler_id != actor.id and applications_queries.handler_of(row, now=now) is None:
         row.handler_id = actor.id
 
 
@@ -93,7 +93,7 @@ def assign(row: MembershipApplication, handler: Person, *, actor: Actor, now: da
 def ask(row: MembershipApplication, question: str, *, actor: Actor, now: datetime) -> None:
     """Put a question to the applicants. An approval that waits for a second is taken back."""
     answer_days = prices.promise().answer_days
-    lock_for_staff(row, actor=actor)
+    lock_for_staff(row, actor=actor, now=now)
     step = JOINING.make("ask", row, actor=actor, now=now)
     void_first_approval(row)
     row.deferred_until = None
@@ -129,7 +129,7 @@ def defer(
         raise Mistake("until", PAST)
     if until > day + FURTHEST:
         raise Mistake("until", TOO_FAR)
-    lock_for_staff(row, actor=actor)
+    lock_for_staff(row, actor=actor, now=now)
     step = JOINING.make("defer", row, actor=actor, now=now)
     void_first_approval(row)
     row.deferred_until = until
@@ -184,7 +184,7 @@ def approve(row: MembershipApplication, from_on: date, *, actor: Actor, now: dat
     the second, who is somebody else, makes the organisation a member. A first who may not approve
     any more is none.
     """
-    lock_for_staff(row, actor=actor)
+    lock_for_staff(row, actor=actor, now=now)
     if row.state is JoiningState.APPROVED:
         return True
     require_valid_start(from_on, now=now)
@@ -274,7 +274,7 @@ def decline(
 
     `version` is what was read before: a colleague may have asked or put it off since.
     """
-    lock_for_staff(row, actor=actor)
+    lock_for_staff(row, actor=actor, now=now)
     step = JOINING.make("decline", row, actor=actor, now=now)
     if version is not None:
         require_version(row, version, theirs={})

@@ -67,6 +67,7 @@ def joining(row: MembershipApplication) -> ResponseReturnValue:
     return render_template(
         "members/applications/application.html",
         row=row,
+        handler=applications_queries.handler_of(row, now=request_time()),
         next=describe_next_step(row, now=request_time()),
         stages=stages(row),
         appeal=appeal_of(prices.promise()) if row.state is JoiningState.DECLINED else None,

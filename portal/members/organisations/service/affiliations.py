@@ -152,7 +152,7 @@ def part(
     elsewhere ends here and in the rooms that listen, in the same transaction. `succeeds` asks for
     a successor where one is needed.
     """
-    watchers = () if reason == MERGE_REASON else signals.ROLES_CHANGING  # there nobody leaves
+    watchers = () if reason == MERGE_REASON else signals.ROLES_CHANGING  # watched as a whole
     with signals.around(watchers, row.organisation_id, now=now):
         close(row, actor=actor, now=now, reason=reason)
         acting = update(LoginSession).where(

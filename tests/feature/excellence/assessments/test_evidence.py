@@ -208,7 +208,7 @@ def test_experts_read_how_a_value_came_to_be_as_it_is_when_it_is_frozen(
     assert "Adviser" in behind.text
     assert "50 full posts for 50 members" in index.text
     first = index.main.p.get_text(" ", strip=True)
-    assert first.startswith("Test Cluster Assessment for the label: Gold Visit: ")
+    assert first.startswith("Test Cluster Assessment for the label: Gold Visit, as planned then: ")
 
 
 def test_experts_read_what_came_of_earlier_recommendations(

@@ -138,3 +138,13 @@ def test_another_term_is_for_the_organisation_of_the_first(office, make, session
     seat = make.BodySeat(body=make.Body(), person=person, organisation=holder, ends_at=days(30))
     office.fill("governance.hand_on_seat", {}, id=seat.id)
     assert [each.organisation for each in seats(session)] == [holder, holder]
+
+
+def test_who_changed_employer_gets_the_seat_back_for_the_new_one(office, make, session):
+    old, new = make.Organisation(), make.Organisation()
+    person = make.colleague(new, "member")
+    over = {"person": person, "organisation": old, "starts_at": days(-100), "ends_at": days(-2)}
+    make.Affiliation(**over)
+    seat = make.BodySeat(body=make.Body(), awaits_successor=True, reason="left", **over)
+    office.fill("governance.hand_on_seat", {"email": person.email}, id=seat.id)
+    assert [each.organisation for each in seats(session)] == [old, new]

@@ -147,7 +147,7 @@ def test_a_wrong_term_is_struck_out_and_makes_room(browser, session, seat, liv):
     browser.fill("governance.appoint", right, slug="styret", expect=422)
     browser.press("governance.people_of_body", "Strike out", slug="styret")
     browser.send("governance.strike_out_seat", id=seat.id)  # a second click
-    assert "Nobody has left" in browser.get("governance.people_of_body", slug="styret").main.text
+    assert "no former seat" in browser.get("governance.people_of_body", slug="styret").main.text
     browser.fill("governance.appoint", right, slug="styret")
 
 

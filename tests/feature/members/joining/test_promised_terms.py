@@ -61,3 +61,10 @@ def test_staff_hear_of_a_gap_before_the_next_price(browser, make, kind):
     browser.send("members.tier_prices", later, id=kind.id)
     page = text_of(browser.get("members.tier_prices", id=kind.id))
     assert "From 1 September 2026 a price is missing" in page
+
+
+def test_staff_hear_that_a_price_is_missing_today(browser, make, kind):
+    price = make.TierPrice(tier=kind, band=PriceBand.ANY, from_on=date(2026, 1, 1))
+    browser.sign_in(make.staff("membership"))
+    browser.send("members.end_price", {"to_on": "2026-02-01"}, id=price.id)
+    assert "a price is missing" in text_of(browser.get("members.tier_prices", id=kind.id))

@@ -5,8 +5,11 @@ from sqlalchemy import select
 
 from portal.models import Affiliation, MentorSession, OutgoingMail, StaffGrant
 from tests.factories.base import days
+from tests.feature.members import test_merging_organisations
 from tests.feature.programmes.mentors.test_time_ahead import entries
 from tests.feature.programmes.records import mails
+
+staff, merged = test_merging_organisations.staff, test_merging_organisations.merged
 
 
 @pytest.fixture
@@ -34,7 +37,7 @@ def test_a_booked_time_leaves_the_calendar_of_who_leaves_the_company(
     head = make.colleague(company, "administrator")
     role = session.scalars(select(Affiliation).filter_by(person_id=founder.id)).one()
     browser.sign_in(head)
-    browser.send("members.end_affiliation", id=role.id)
+    browser.send("members.end_affiliation", slug=company.slug, id=role.id)
     assert [method for method, _ in entries(session, founder)] == ["REQUEST", "CANCEL"]
     assert [method for method, _ in entries(session, head)] == ["REQUEST"]
 
@@ -74,3 +77,34 @@ def test_the_new_contact_of_a_call_is_told_unless_they_took_it(
     assert mails(session) == [(colleague.email, "You answer for the call “Spring” now")]
     assert f"/programmes/manage/calls/{call.id}" in session.scalar(select(OutgoingMail.text))
     assert browser.client.get(f"/programmes/manage/calls/{call.id}").status_code == 200
+
+
+def test_who_is_given_a_milestone_by_a_colleague_is_told(browser, make, session, place, founder):
+    owner = make.colleague(place.organisation, "member")
+    browser.sign_in(founder)
+    words = {"title": "Pilot", "due_on": f"{days(9):%Y-%m-%d}", "owner_id": str(owner.id)}
+    browser.fill("programmes.plan_milestone", words, id=place.id)
+    assert mails(session) == [(owner.email, "You answer for “Pilot”")]
+
+
+def test_a_former_owner_is_not_told_the_new_day(browser, make, session, team, place, company):
+    former, owner = make.colleague(company, "member"), make.colleague(company, "member")
+    milestone = make.Milestone(participation=place, owner=former, due_on=days(2).date())
+    browser.sign_in(team)
+    words = {"owner_id": str(owner.id), "due_on": f"{days(9):%Y-%m-%d}"}
+    browser.fill("programmes.edit_milestone", words, id=milestone.id)
+    readers = {address for address, _subject in mails(session)}
+    assert (former.email in readers, owner.email in readers) == (False, True)
+
+
+def test_calendars_follow_a_company_into_the_one_that_it_is_merged_with(
+    browser, make, session, planned, team, cohort, company, founder, merged
+):
+    browser.sign_in(team)
+    pitch = {"title": "Pitch", "starts_at": f"{days(20):%Y-%m-%d}T09:00", "minutes": "90"}
+    browser.fill("programmes.plan_cohort_session", pitch, id=cohort.id)
+    kept = make.Organisation()
+    head = make.colleague(kept)
+    merged(company, kept)
+    assert [method for method, _ in entries(session, founder)] == ["REQUEST"] * 2 + ["CANCEL"] * 2
+    assert [method for method, _ in entries(session, head)] == ["REQUEST"] * 2

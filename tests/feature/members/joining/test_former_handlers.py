@@ -1,0 +1,25 @@
+"""An application whose handler has left the staff is nobody's."""
+
+from sqlalchemy import select
+
+from portal.models import StaffGrant
+
+
+def test_it_names_nobody_until_a_colleague_acts(browser, session, make, submission, staff, founder):
+    browser.sign_in(staff)
+    browser.send("members.assign_joining", {"handler": str(staff.id)}, id=submission.id)
+    colleague = make.staff("administrator")
+    browser.sign_in(colleague)
+    role = session.scalars(select(StaffGrant).filter_by(person_id=staff.id)).one()
+    browser.send("members.end_grant", id=role.id)
+    [line] = browser.get("members.joining_queue", whose="nobodys").select("tbody tr")
+    assert "Nobody yet" in line.text
+    page = browser.get("members.handle_joining", id=submission.id)
+    assert page.select_one("#handler option").text == "Nobody yet"
+    browser.sign_in(founder)
+    assert staff.email not in browser.get("members.joining", id=submission.id).text
+    browser.sign_in(colleague)
+    question = browser.get("members.ask_joining", id=submission.id).select_one("main textarea")
+    browser.fill("members.ask_joining", {question["name"]: "How many?"}, id=submission.id)
+    browser.sign_in(founder)
+    assert colleague.email in browser.get("members.joining", id=submission.id).text
