@@ -79,3 +79,5 @@ def test_the_new_contact_of_an_event_is_told_once(browser, make, session):
         browser.fill("events.edit_event", {"contact_id": str(contact.id)}, slug=event.slug)
     letters = session.execute(select(OutgoingMail.recipient, OutgoingMail.subject)).all()
     assert letters == [(contact.email, "You answer for “IBC” now")]
+    browser.send("events.duplicate_event", slug=event.slug)
+    assert session.scalars(select(OutgoingMail.recipient)).all() == [contact.email] * 2

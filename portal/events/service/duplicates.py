@@ -8,7 +8,8 @@ from zoneinfo import ZoneInfo
 from uuid_utils.compat import uuid7
 
 from portal.events.audit_actions import EventAction
-from portal.events.service.events import address_for, require_staff, shift
+from portal.events.queries.events import contact_of
+from portal.events.service.events import address_for, notify_contact, require_staff, shift
 from portal.extensions import db
 from portal.models import Actor, Event, Quota, TicketType
 from portal.platform import audit
@@ -53,6 +54,8 @@ def duplicate_event(event: Event, *, key: UUID | None = None, actor: Actor, now:
         another.quotas = [quotas[quota.id] for quota in ticket.quotas]
     about = About(details={"after": str(event.id)})
     audit.record(EventAction.DUPLICATED, copy, actor=actor, now=now, about=about)
+    if contact_of(event, now=now):
+        notify_contact(copy, actor=actor)
     return copy
 
 

@@ -1,5 +1,6 @@
 """Letters about seats, and the chair's letters to a body."""
 
+from dataclasses import replace
 from datetime import datetime
 
 from portal.core.wording import N_, Bilingual, Sentence
@@ -172,6 +173,14 @@ def request_declined_letter(request: SeatRequest, reason: str) -> Letter:
         paragraphs=tuple(Sentence(text, about) for text in texts),
         why=Sentence(ASKED, about),
     )
+
+
+def request_lapsed_letter(request: SeatRequest) -> Letter:
+    """Tell somebody that their request ended with the role in which they made it."""
+    text = N_("Your request has lapsed, because your role at %(organisation)s ended. You can ask"
+              " again.")  # fmt: skip
+    paragraphs = (Sentence(text, values(request)),)
+    return replace(request_declined_letter(request, ""), paragraphs=paragraphs)
 
 
 def letter_from_chair(

@@ -41,7 +41,14 @@ def end_roles(survivor: Mergeable, duplicate: Mergeable, *, actor: Actor, now: d
         person, organisation_id = pair_after(row, survivor)
         own = affiliations.live_affiliation(person.id, organisation_id)
         covered = organisation_id == survivor.id or (own and row.role in COVERS[own.role])
-        affiliations.part(row, actor=actor, now=now, reason=MERGE_REASON, succeeds=not covered)
+        affiliations.part(
+            row,
+            actor=actor,
+            now=now,
+            reason=MERGE_REASON,
+            succeeds=not covered,
+            watched=person is survivor,
+        )
         if own is None:
             ask_to_join(person, organisation_id, writes=person is survivor, now=now)
 

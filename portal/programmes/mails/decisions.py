@@ -35,7 +35,7 @@ SUBJECTS = {
 ANSWERS = {
     Outcome.ADVANCE: (
         N_("The application of %(applicant)s to “%(call)s” has come to the next stage: %(stage)s."),
-        N_("There is nothing that you need to do now. You hear from us by %(promised)s."),
+        N_("There is nothing that you need to do now."),
     ),
     Outcome.OFFER: (
         N_("We would like %(applicant)s to join “%(cohort)s”, which runs from %(starts)s."),
@@ -59,8 +59,10 @@ ANSWERS = {
 #: Takes the place of "nothing to do" where the next stage is a talk.
 CHOOSE_TIME = N_(
     "We would like to talk with you. Choose a time on the page of your application, as soon as"
-    " times stand there. You hear from us by %(promised)s."
+    " times stand there."
 )
+PROMISE = N_("You hear from us by %(promised)s.")
+OVERDUE = N_("You hear from us as soon as we have decided.")
 FEEDBACK = N_("What we want to tell you: %(feedback)s")
 
 
@@ -71,6 +73,7 @@ def decision_notice(
     *,
     people: Iterable[Person],
     talk: datetime | None = None,
+    is_overdue: bool = False,
 ) -> Sequence[Letter]:
     """Tell the applicant what was decided, what staff want it to know, and which talk is off."""
     values = sentence_values(application, offer) | {
@@ -79,6 +82,8 @@ def decision_notice(
     paragraphs, stage = ANSWERS[decision.outcome], application.stage
     if decision.outcome is Outcome.ADVANCE and stage and stage.kind is StageKind.INTERVIEW:
         paragraphs = (paragraphs[0], CHOOSE_TIME)
+    if decision.outcome is Outcome.ADVANCE:
+        paragraphs += (OVERDUE if is_overdue else PROMISE,)
     paragraphs += (FEEDBACK,) if decision.feedback else ()
     words = SUBJECTS[decision.outcome], paragraphs
     written = [letter(application, person, words, values=values, offer=offer) for person in people]

@@ -20,11 +20,13 @@ from portal.models import (
 from portal.platform import audit, language, mail
 from portal.platform.approvals import still_counts
 from portal.platform.audit import About
+from portal.platform.cluster import today
 from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.mails import decisions as letters
+from portal.programmes.mails.calls import decision_day_moved
 from portal.programmes.queries import decisions as queries
 from portal.programmes.queries.applications import applicants_to_notify, live_application
 from portal.programmes.queries.cohorts import earlier_place, lock_cohort
@@ -35,6 +37,7 @@ from portal.programmes.queries.stages import stages
 from portal.programmes.rules import answers as answer_rules
 from portal.programmes.rules import calls as call_rules
 from portal.programmes.rules import decisions as rules
+from portal.programmes.rules.applications import promised_on
 from portal.programmes.rules.reopenings import being_corrected
 from portal.programmes.rules.stages import next_stage
 from portal.programmes.service import corrections, offers, support
@@ -149,11 +152,15 @@ def take_in(
     step = APPLICATION.make("take_in", application, actor=actor, now=now)
     if reason := call_rules.checklist_open(complete=queries.checklist(application).complete):
         raise Refused(reason)
+    promised = promised_on(application)
     enter_first_stage(application)
     about = About(organisation_id=application.organisation_id, step=step)
     audit.record(ApplicationAction.TAKEN_IN, application, actor=actor, now=now, about=about)
-    if correctable:
+    if correctable:  # this letter names the day too
         corrections.announce_end(application, now=now)
+    elif promised_on(application) > promised:
+        people = applicants_to_notify(application, now=now)
+        mail.queue(*decision_day_moved(application, people, before=promised))
 
 
 def enter_first_stage(application: Application) -> None:
@@ -341,7 +348,12 @@ def apply_decision(decision: ApplicationDecision, *, actor: Actor, now: datetime
     action = ApplicationAction.DECISION_PUBLISHED
     audit.record(action, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
-    mail.queue(*letters.decision_notice(application, decision, offer, people=people, talk=talk))
+    is_overdue = promised_on(application) < today(now=now)
+    mail.queue(
+        *letters.decision_notice(
+            application, decision, offer, people=people, talk=talk, is_overdue=is_overdue
+        )
+    )
 
 
 def why_no_second_look(application: Application) -> Sentence | None:

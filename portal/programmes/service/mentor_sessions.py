@@ -352,11 +352,13 @@ def booked_times_follow(organisation_id: UUID, *, now: datetime) -> Iterator[Non
         if {*before} == {*after}:
             continue
         lock(session)
+        come, go = [p for p in after if p not in before], [p for p in before if p not in after]
         if session.state is SessionState.BOOKED:
             bump_version(session)  # a calendar ignores an entry that is no newer than its own
             db.session.flush()
-            come, go = [p for p in after if p not in before], [p for p in before if p not in after]
             mail.queue(*letters.booking_confirmation(session, come), *letters.releases(session, go))
+        elif session.state is SessionState.CANCELLED:  # in a merge, after their roles had ended
+            mail.queue(*letters.cancellation_notice(session, go))
 
 
 def give_back(session: MentorSession, *, actor: Actor, now: datetime) -> None:

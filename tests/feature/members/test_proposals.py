@@ -3,14 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import (
-    AuditEvent,
-    NumberKind,
-    Organisation,
-    OrganisationProposal,
-    OutgoingMail,
-    ProposalState,
-)
+from portal.models import AuditEvent, NumberKind, Organisation, OrganisationProposal, ProposalState
 from tests.feature.members.conftest import FACTS
 
 FIRST, SECOND = "974760673", "923609016"
@@ -200,19 +193,3 @@ def test_who_renames_a_confirmed_organisation_reads_that_the_name_waits(browser,
     browser.sign_in(boss)
     browser.fill("members.edit_organisation", {"display_name": "New Name"}, slug=firm.slug)
     assert "The new name is shown once" in browser.get("members.preview", slug=firm.slug).text
-
-
-def test_who_asked_hears_the_answer_after_a_colleague_changed_the_name(
-    browser, make, session, firm, boss, asks
-):
-    asks(number=SECOND)
-    colleague = make.colleague(firm, "administrator")
-    browser.sign_in(colleague)
-    browser.fill("members.edit_organisation", {"display_name": "Old Name 2"}, slug="firm")
-    browser.sign_in(make.staff("membership"))
-    latest = proposals(session)[-1]
-    browser.send(
-        "members.decline_proposal", {"reason": "No such number."}, slug="firm", id=latest.id
-    )
-    told = select(OutgoingMail.recipient).where(OutgoingMail.text.contains("No such number."))
-    assert {*session.scalars(told)} == {boss.email, colleague.email}

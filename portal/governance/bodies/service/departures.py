@@ -34,7 +34,7 @@ def end_with_affiliation(person_id: UUID, organisation_id: UUID, *, now: datetim
         SeatRequest.organisation_id == organisation_id,
     )
     closed = close_requests(*own_requests, now=now)
-    mail.queue_to_notified(*(mails.request_declined_letter(each, "") for each in closed))
+    mail.queue_to_notified(*map(mails.request_lapsed_letter, closed))
     waiting = [seat for seat in ended if seat.awaits_successor]
     if waiting:
         people = representatives(organisation_id, but=person_id)

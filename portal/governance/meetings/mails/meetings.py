@@ -16,6 +16,9 @@ WHY = N_("You get this because you have a seat in %(body)s.")
 WHERE, LINK = N_("Where: %(place)s"), N_("Join here: %(link)s")
 IN_CALENDAR = N_("The entry for your calendar comes with this e-mail, and follows when the meeting"
                  " moves.")  # fmt: skip
+TERM_OVER = N_("Your term is over by then, so you are not called to “%(title)s” any more.")
+NO_SEAT_NOW = N_("“%(title)s” has changed. You have no seat that counts now; if you have one before"
+                 " the meeting, you are called anew.")  # fmt: skip
 OUT = N_("Your calendar takes it out.")
 ITEM = N_("%(number)s. %(title)s")
 MEETS = N_("%(body)s meets on %(when)s: “%(title)s”.")
@@ -117,11 +120,10 @@ def release_letters(
 
 
 def outgoing_letters(
-    meeting: BodyMeeting, people: Iterable[Person], *, now: datetime
+    meeting: BodyMeeting, people: Iterable[Person], *, first: str = TERM_OVER, now: datetime
 ) -> Sequence[Letter]:
-    """Tell people that their term is over by the time of a meeting; they may not open it."""
+    """Tell people why they are not called to a meeting any more; they may not open it."""
     subject = N_("Changed: %(body)s meets on %(when)s")
-    first = N_("Your term is over by then, so you are not called to “%(title)s” any more.")
     why = Sentence(N_("You get this because you were called to this meeting."))
     notices = letters(meeting, people, subject, first=(first,), last=(OUT,), now=now)
     return out_of_calendar(

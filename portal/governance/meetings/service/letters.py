@@ -29,6 +29,7 @@ from portal.models import (
 )
 from portal.models.members.people import is_notified
 from portal.platform import jobs, mail
+from portal.platform.auth.roles import represents_member
 from portal.platform.mail import Letter
 from portal.platform.versions import bump_version
 
@@ -121,6 +122,9 @@ def forget_former_holders(meeting: BodyMeeting, *, now: datetime) -> None:
     Should they get one again, they are called anew.
     """
     seated = [place.seat.person_id for place in queries.places(meeting, now=now)]
+    if not of_members(meeting):  # its people come without a seat, too
+        unseated = [person for person in called_people(meeting) if person.id not in seated]
+        mail.queue(*mails.outgoing_letters(meeting, unseated, first=mails.NO_SEAT_NOW, now=now))
     calls = delete(Reminder).where(Reminder.rule == call_rule(meeting))
     db.session.execute(calls.where(Reminder.subject_id.not_in(seated)))
     former = select(BodySeat.id).where(
@@ -149,6 +153,10 @@ def release_deputies(meeting: BodyMeeting, invitees: Iterable[Person], *, now: d
     spared = [each for each in invitees if each.id not in needed]
     if spared:
         forget_calls(meeting, spared)
+        if of_members(meeting):  # who represents a member comes anyway
+            sent = select(Person.id).where(represents_member(Person.id, now=now))
+            ids = set(db.session.scalars(sent.where(Person.id.in_([each.id for each in spared]))))
+            spared = [each for each in spared if each.id not in ids]
         mail.queue_to_notified(*mails.release_letters(meeting, spared, now=now))
 
 

@@ -98,8 +98,8 @@ def select_voters(ballot: Ballot, *, now: datetime) -> Select[Person]:
     stands_in = exists().where(
         BallotDeputy.person_id == Person.id, BallotDeputy.ballot_id == ballot.id
     )
-    votes = and_(or_(binds, stands_in), *is_asked())
-    return select(Person).where(or_(votes, and_(stands_for_election(ballot), *is_notified())))
+    is_named = and_(or_(stands_in, stands_for_election(ballot)), *is_notified())
+    return select(Person).where(or_(and_(binds, *is_asked()), is_named))
 
 
 def stands_for_election(ballot: Ballot) -> ColumnElement[bool]:

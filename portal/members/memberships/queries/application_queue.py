@@ -79,6 +79,7 @@ def select_applications(filters: ApplicationFilter, *, actor: Actor, now: dateti
     Nobody handles those of organisations that they belong to, or after leaving the staff.
     """
     able = select_handlers(now=now).with_only_columns(Person.id)
+    is_named = Handler.id.in_(able) | MembershipApplication.state.in_(DECIDED_JOINING)
     rows = (
         MembershipApplication.visible_to(actor)
         .with_only_columns(
@@ -99,7 +100,7 @@ def select_applications(filters: ApplicationFilter, *, actor: Actor, now: dateti
         )
         .join(Organisation, Organisation.id == MembershipApplication.organisation_id)
         .join(MembershipTier, MembershipTier.id == MembershipApplication.tier_id)
-        .outerjoin(Handler, (Handler.id == MembershipApplication.handler_id) & Handler.id.in_(able))
+        .outerjoin(Handler, (Handler.id == MembershipApplication.handler_id) & is_named)
         .where(
             *in_state(filters.show, now=now),
             MembershipApplication.organisation_id.not_in(actor.organisation_ids),

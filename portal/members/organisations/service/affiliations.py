@@ -34,7 +34,7 @@ from portal.platform import audit, mail, signals
 from portal.platform.audit import About
 from portal.platform.auth.who import actor_of
 from portal.platform.newcomers import BLOCKED
-from portal.platform.organisations import MERGE_REASON, people_to_notify, require_unmerged
+from portal.platform.organisations import people_to_notify, require_unmerged
 
 LAST = Sentence(
     N_("This is the last administrator. Make somebody else administrator first, so that the"
@@ -144,16 +144,21 @@ def close(row: Affiliation, *, actor: Actor, now: datetime, reason: str = "") ->
 
 
 def part(
-    row: Affiliation, *, actor: Actor, now: datetime, reason: str = "", succeeds: bool = True
+    row: Affiliation,
+    *,
+    actor: Actor,
+    now: datetime,
+    reason: str = "",
+    succeeds: bool = True,
+    watched: bool = True,
 ) -> None:
     """Let somebody belong to an organisation no longer: the role, and whatever came from it.
 
     Rights are worked out from the roles in force, so they are gone with the row. What is kept
     elsewhere ends here and in the rooms that listen, in the same transaction. `succeeds` asks for
-    a successor where one is needed.
+    a successor where one is needed. It is not `watched` where the caller watches a whole merge.
     """
-    watchers = () if reason == MERGE_REASON else signals.ROLES_CHANGING  # watched as a whole
-    with signals.around(watchers, row.organisation_id, now=now):
+    with signals.around(signals.ROLES_CHANGING if watched else (), row.organisation_id, now=now):
         close(row, actor=actor, now=now, reason=reason)
         acting = update(LoginSession).where(
             LoginSession.person_id == row.person_id,

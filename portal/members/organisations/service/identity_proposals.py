@@ -225,18 +225,13 @@ def decline_proposal(
 
 
 def people_to_notify(row: OrganisationProposal) -> list[Person]:
-    """Return who hears the answer: who asked, also for what it replaced; else administrators."""
-    replaced = select(OrganisationProposal).filter_by(
-        organisation_id=row.organisation_id,
-        state=ProposalState.REPLACED,
-        answered_at=row.created_at,
-    )
-    asked = dict.fromkeys(each.proposed_by for each in (row, *db.session.scalars(replaced)))
-    return [
-        person
-        for person in asked
-        if live_affiliation(person.id, row.organisation_id) and person.state is PersonState.ACTIVE
-    ] or administrators_of(row.organisation_id)
+    """Return who hears the answer: whoever asked; administrators if they belong there no more."""
+    if (
+        live_affiliation(row.proposed_by_id, row.organisation_id)
+        and row.proposed_by.state is PersonState.ACTIVE
+    ):
+        return [row.proposed_by]
+    return administrators_of(row.organisation_id)
 
 
 def withdraw_proposal(row: OrganisationProposal, *, actor: Actor, now: datetime) -> None:

@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import Affiliation, MentorSession, OutgoingMail, StaffGrant
+from portal.models import Affiliation, MentorSession, OutgoingMail, ParticipationState, StaffGrant
 from tests.factories.base import days
 from tests.feature.members import test_merging_organisations
 from tests.feature.programmes.mentors.test_time_ahead import entries
@@ -108,3 +108,13 @@ def test_calendars_follow_a_company_into_the_one_that_it_is_merged_with(
     merged(company, kept)
     assert [method for method, _ in entries(session, founder)] == ["REQUEST"] * 2 + ["CANCEL"] * 2
     assert [method for method, _ in entries(session, head)] == ["REQUEST"] * 2
+
+
+def test_a_time_that_a_merge_cancels_leaves_the_calendar(
+    make, session, planned, cohort, company, founder, merged
+):
+    kept = make.Organisation()
+    make.Participation(cohort=cohort, organisation=kept, state=ParticipationState.ACTIVE)
+    cohort.held = 2
+    merged(company, kept)
+    assert [method for method, _ in entries(session, founder)] == ["REQUEST", "CANCEL"]

@@ -1,0 +1,40 @@
+"""Whoever was called to a meeting keeps a true calendar."""
+
+from portal.models import BodyKind, BodyMeetingState, SeatRole
+from tests.factories.base import days
+from tests.feature.governance.meetings.test_convocation import facts
+
+
+def call(browser, meeting, chair):
+    meeting.state, meeting.called_at = BodyMeetingState.PLANNED, None
+    browser.sign_in(chair)
+    browser.fill("governance.call_meeting", id=meeting.id)
+
+
+def test_a_meeting_that_moves_between_two_terms_leaves_the_calendar(
+    at, browser, make, board, meeting, kari, elect, mails
+):
+    liv = elect("Liv Moe", ends_at=days(3)).person
+    make.BodySeat(body=board, person=liv, starts_at=days(6))
+    call(browser, meeting, kari)
+    later = facts(days(20))
+    at(days(4))
+    browser.sign_in(kari)
+    browser.fill("governance.edit_meeting", later, id=meeting.id)
+    _call, change = (each for each in mails() if each.recipient == liv.email)
+    assert "METHOD:CANCEL" in change.calendar
+    assert "no seat that counts now" in " ".join(change.text.split())
+
+
+def test_a_deputy_who_represents_a_member_stays_called_to_the_assembly(browser, make, mails):
+    body = make.Body(kind=BodyKind.ASSEMBLY)
+    meeting = make.BodyMeeting(body=body, starts_at=days(30))
+    make.AgendaItem(meeting=meeting)
+    chair = make.BodySeat(body=body, role=SeatRole.CHAIR)
+    representative = make.colleague(make.voting_member())
+    make.BodySeat(body=body, person=representative, deputy_of=chair)
+    call(browser, meeting, chair.person)
+    for answer in ("apologies", "coming"):
+        browser.send("governance.answer_meeting", id=meeting.id, answer=answer)
+    [letter] = (each for each in mails() if each.recipient == representative.email)
+    assert "METHOD:REQUEST" in letter.calendar
