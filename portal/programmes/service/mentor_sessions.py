@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from uuid import UUID
 from zoneinfo import ZoneInfo
@@ -358,7 +358,8 @@ def booked_times_follow(organisation_id: UUID, *, now: datetime) -> Iterator[Non
             db.session.flush()
             mail.queue(*letters.booking_confirmation(session, come), *letters.releases(session, go))
         elif session.state is SessionState.CANCELLED:  # in a merge, after their roles had ended
-            mail.queue(*letters.cancellation_notice(session, go))
+            notices = letters.cancellation_notice(session, go)
+            mail.queue(*(replace(each, button=None) for each in notices))
 
 
 def give_back(session: MentorSession, *, actor: Actor, now: datetime) -> None:

@@ -19,3 +19,17 @@ def test_who_goes_on_to_the_next_stage_reads_when_they_hear(
     browser.sign_in(team)
     browser.press("programmes.assess", "Publish", id=in_review.id)
     assert promise in session.scalar(select(OutgoingMail.text))
+
+
+@pytest.mark.parametrize(("day", "is_told"), [(-3, False), (5, True)])
+def test_who_is_taken_in_hears_of_a_later_day_unless_it_has_passed(
+    browser, session, make, team, company, founder, day, is_told
+):
+    call = make.Call()
+    application = make.Application(call=call, organisation=company, sent=True)
+    make.CallStage(call=call, position=1, answer_on=days(day).date())
+    call.opens_at, call.closes_at, call.decision_on = days(-40), days(-20), days(-10).date()
+    browser.sign_in(team)
+    browser.send("programmes.take_in", id=application.id)
+    subjects = session.scalars(select(OutgoingMail.subject))
+    assert any("comes later" in subject for subject in subjects) is is_told
