@@ -73,7 +73,7 @@ def test_an_organisation_that_nobody_confirmed_advertises_to_nobody(
     for letter in told:
         for words in (letter.subject, letter.text, letter.html):
             assert "pills AS" not in words
-            assert "820" not in words
+            assert not re.search(r"\b820\b", words)  # the token of a link may hold any digits
     assert "m@pills.example" in told[0].text
 
 

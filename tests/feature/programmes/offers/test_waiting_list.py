@@ -34,7 +34,7 @@ def test_a_free_place_is_offered_to_the_next_when_staff_say_so(
     other = make.Cohort()
     browser.sign_in(team)
     page = browser.get("programmes.cohort", id=call.cohort_id)
-    assert [row.text for row in page.select("#waiting + .panel li div > a")] == [
+    assert [row.text for row in page.select("#waiting ~ .panel li div > a")] == [
         "1. Aurora", "2. Brim",
     ]  # fmt: skip
     assert "A place is free" in page.text
@@ -114,7 +114,7 @@ def test_somebody_is_taken_off_the_waiting_list_and_told_why(browser, session, m
 def listed(browser, call):
     """Return who waits, as staff read it, the next first."""
     page = browser.get("programmes.cohort", id=call.cohort_id)
-    return [row.text.partition(" ")[2] for row in page.select("#waiting + .panel li div > a")]
+    return [row.text.partition(" ")[2] for row in page.select("#waiting ~ .panel li div > a")]
 
 
 @pytest.fixture
