@@ -53,10 +53,11 @@ def annexes_to_minutes(meeting: BodyMeeting, *, actor: Actor) -> Iterator[Mappin
         if ballot.state is BallotState.DRAFT:
             continue
         turnout = electorate.turnout(ballot)
-        result = read_result(ballot, turnout) if ballot.certified_at else None
-        numbers = result_numbers(ballot, result, turnout) if result else []
-        signed = "; ".join(certifiers(ballot)) if result else translate(NOT_CERTIFIED)
-        numbers.append([translate(N_("Certified by") if result else N_("Result")), signed])
+        if ballot.certified_at and (result := read_result(ballot, turnout)):
+            numbers = result_numbers(ballot, result, turnout)
+            numbers.append([translate(N_("Certified by")), "; ".join(certifiers(ballot))])
+        else:
+            numbers = [[translate(N_("Result")), translate(NOT_CERTIFIED)]]
         title = localized_text(ballot, "title")
         yield {
             "heading": translate(N_("Secret vote: %(title)s"), title=title),

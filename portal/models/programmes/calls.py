@@ -82,7 +82,7 @@ class Cohort(Row):
     manager_id: Mapped[UUID] = mapped_column(ForeignKey("person.id"))
 
     #: Whether its manager still runs programmes; nobody is sent to one who does not.
-    has_manager: Mapped[bool] = column_property(
+    manager_on_team: Mapped[bool] = column_property(
         exists()
         .where(StaffGrant.person_id == manager_id, StaffGrant.ends_at.is_(None))
         .where(StaffGrant.role.in_((StaffRole.PROGRAMMES, StaffRole.ADMINISTRATOR)))

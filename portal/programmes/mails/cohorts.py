@@ -302,6 +302,6 @@ def sentence_values(participation: Participation) -> dict[str, object]:
         "company": participation.organisation.display_name,
         "cohort": Bilingual.of(cohort, "name"),
         "starts": cohort.starts_on,
-        "manager": cohort.manager.name if cohort.has_manager else TEAM,
+        "manager": cohort.manager.name if cohort.manager_on_team else TEAM,
         "reason": participation.quote_reason(participation.reason),
     }

@@ -127,7 +127,7 @@ def sentence_values(mentoring: Mentoring) -> dict[str, object]:
     participation, person = mentoring.participation, mentoring.mentor.person
     contact = participation.responsible or participation.cohort.manager
     is_there = contact.state is PersonState.ACTIVE and (
-        contact is participation.responsible or participation.cohort.has_manager
+        contact is participation.responsible or participation.cohort.manager_on_team
     )
     return {
         "mentor": person.name,

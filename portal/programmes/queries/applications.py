@@ -228,12 +228,6 @@ def may_see(id: UUID, *, actor: Actor | None) -> bool:
     return db.session.scalar(statement.with_only_columns(Application.id)) is not None
 
 
-def is_visible(application: Application | None, *, actor: Actor) -> bool:
-    """Tell whether somebody may see an application that was found without asking that."""
-    ids = Application.visible_to(actor).with_only_columns(Application.id)
-    return bool(application and db.session.scalar(ids.where(Application.id == application.id)))
-
-
 def still_assesses(person: Person, application: Application, *, now: datetime) -> bool:
     """Tell whether somebody of the team decides on an application, with no conflict in the way."""
     actor = actor_of(person, now=now)

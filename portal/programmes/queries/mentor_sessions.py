@@ -125,23 +125,19 @@ def coming_sessions(
 
 def booked_sessions(participation: Participation, *, now: datetime) -> Sequence[MentorSession]:
     """Return what a company has booked and is still to come."""
-    statement = sessions_of(
-        MentorSession.participation_id == participation.id,
-        MentorSession.state == SessionState.BOOKED,
-        MentorSession.starts_at > now,
-    )
-    return db.session.scalars(statement).all()
+    return booked_ahead(MentorSession.participation_id == participation.id, now=now)
 
 
 def booked_by_company(organisation_id: UUID, *, now: datetime) -> Sequence[MentorSession]:
-    """Return what a company has booked in all its cohorts and is still to come."""
+    """Return the same of all cohorts that a company is in."""
     places = select(Participation.id).where(Participation.organisation_id == organisation_id)
-    statement = sessions_of(
-        MentorSession.participation_id.in_(places),
-        MentorSession.state == SessionState.BOOKED,
-        MentorSession.starts_at > now,
-    )
-    return db.session.scalars(statement).all()
+    return booked_ahead(MentorSession.participation_id.in_(places), now=now)
+
+
+def booked_ahead(which: ColumnElement[bool], *, now: datetime) -> Sequence[MentorSession]:
+    """Return the booked times to come that meet a condition."""
+    is_booked = MentorSession.state == SessionState.BOOKED
+    return db.session.scalars(sessions_of(which, is_booked, MentorSession.starts_at > now)).all()
 
 
 def sessions_to_report(mentor: Mentor, *, now: datetime) -> Sequence[MentorSession]:

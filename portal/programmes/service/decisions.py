@@ -158,7 +158,7 @@ def take_in(
     audit.record(ApplicationAction.TAKEN_IN, application, actor=actor, now=now, about=about)
     if correctable:  # this letter names the day too
         corrections.announce_end(application, now=now)
-    elif promised < promised_on(application) >= today(now=now):
+    elif promised_on(application) > promised and promised_on(application) >= today(now=now):
         people = applicants_to_notify(application, now=now)
         mail.queue(*decision_day_moved(application, people, before=promised))
 

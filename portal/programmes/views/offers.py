@@ -14,7 +14,7 @@ from portal.programmes.forms.offers import (
     TakeBackForm,
 )
 from portal.programmes.queries import offers as queries
-from portal.programmes.queries.applications import application_with_call, is_visible
+from portal.programmes.queries.applications import application_with_call, may_see
 from portal.programmes.queries.cohorts import earlier_place
 from portal.programmes.queries.programmes import contact_of
 from portal.programmes.rules import offers as rules
@@ -116,7 +116,7 @@ def promote(application: Application, form: PromoteForm) -> ResponseReturnValue:
         "programmes/offers/promote.html",
         application=application,
         next=form.next,
-        shows_next=not form.is_next and is_visible(form.next, actor=current_actor()),
+        shows_next=form.next and not form.is_next and may_see(form.next.id, actor=current_actor()),
         earlier=earlier_place(application),
         has_offer=service.why_no_second_offer(application),
         promised=rules.all_promised(

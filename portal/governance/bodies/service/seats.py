@@ -321,7 +321,8 @@ def hand_on(
     never_begins = was_open and seat.starts_at == seat.ends_at
     if never_begins and seat.person_id not in {person.id, actor.id}:
         mail.queue_to_notified(mails.seat_withdrawn_letter(seat))
-    votes = seat.votes or bool(seat.deputy_of and not seat.deputy_of.votes)  # see `has_vote`
+    # A deputy who had no vote because their member had none gets it once that member has one.
+    votes = seat.votes or bool(seat.deputy_of and not seat.deputy_of.votes)
     terms = SeatTerms(role=seat.role, votes=votes, deputy_of_id=seat.deputy_of_id, days=days)
     others = leave_other_seats(seat.body, person, terms, actor=actor, now=now)
     sits_for = organisation.id if organisation else own_organisation(person, seat, others, now=now)
