@@ -28,7 +28,7 @@ from sqlalchemy import (
 from portal.core.vocabulary import Word
 from portal.core.wording import N_
 from portal.extensions import db
-from portal.models import AnySelect, Base, NameWord
+from portal.models import AnySelect, Base, EmailAddress, NameWord, Person
 from portal.models.names import Named
 
 #: The domain of the addresses that stand in for erased ones. Nobody can ever have one there.
@@ -182,6 +182,15 @@ def contains_whole(text: SQLColumnExpression[str | None], identifier: str) -> Co
     whole = address if "@" in identifier else name
     pattern = f"(?i){WORD_START}{whole}{WORD_END}"
     return text.icontains(identifier, autoescape=True) & text.regexp_match(pattern)
+
+
+def former_addresses(account: Person) -> Sequence[str]:
+    """Return the addresses that an account lost in a merge, and that no account has now."""
+    if not account.former_addresses:
+        return ()
+    former = set(account.former_addresses.split())
+    taken = select(EmailAddress.address).where(EmailAddress.address.in_(former))
+    return sorted(former.difference(db.session.scalars(taken)))
 
 
 def erased_address(id: UUID) -> str:

@@ -23,6 +23,7 @@ from portal.models import (
 )
 from portal.platform import mail
 from portal.platform.organisations import ended_in_merge, people_who_bind
+from portal.platform.personal_data import former_addresses
 
 
 def claim_places(person: Person, *, now: datetime) -> None:
@@ -100,11 +101,12 @@ def end_with_account(person: Person, *, now: datetime) -> None:
 
     What a company booked stays the company's.
     """
+    detached = Delegate.person_id.is_(None) & Delegate.email.in_(former_addresses(person))
     own = (
         select(Delegate)
         .join(Event, Event.id == Delegate.event_id)
         .where(
-            Delegate.person_id == person.id,
+            (Delegate.person_id == person.id) | detached,
             Delegate.organisation_id.is_(None),
             Delegate.state.in_(ACTIVE_STATES),
             Event.starts_at > now,

@@ -59,6 +59,8 @@ def merge(survivor: Person, duplicate: Person, *, actor: Actor, now: datetime) -
     roles.end_roles(survivor, duplicate, actor=actor, now=now)
     roles.lapse_requests(survivor, duplicate, actor=actor, now=now)
     end_grants(duplicate, actor=actor, now=now)
+    addresses = db.session.scalars(select(EmailAddress.address).filter_by(person_id=duplicate.id))
+    former_addresses = " ".join(sorted({duplicate.email, *addresses}))
     end_access(duplicate, now=now)  # first: places at events are detached, not given up
     signals.send(signals.ACCOUNT_ENDED, duplicate, now=now)
     narrow_visibility(survivor, duplicate, now=now)
@@ -72,7 +74,7 @@ def merge(survivor: Person, duplicate: Person, *, actor: Actor, now: datetime) -
     reference_rules.apply_rules(survivor, duplicate, stay=interests.rows_that_stay(survivor))
     if duplicate.state is not PersonState.CLOSED:
         PERSON_MERGED.make("merge", duplicate, actor=actor, now=now)
-    duplicate.merged_into_id = survivor.id
+    duplicate.merged_into_id, duplicate.former_addresses = survivor.id, former_addresses
     # Its own address is free to be proven.
     duplicate.email = f"merged-{duplicate.id.hex}@{personal_data.MERGED}"
     duplicate.password_hash, duplicate.verified_at = None, None

@@ -118,10 +118,12 @@ def wipe(
     goodbye = goodbye or mails.farewell(person)
     for place in requests.live_affiliations(person.id):
         affiliations.end_affiliation(place, actor=actor, now=now)
-    signals.send(signals.ACCOUNT_ENDED, person, now=now)
+    accounts = (person, *requests.merged_accounts(person.id))
+    for account in accounts:
+        signals.send(signals.ACCOUNT_ENDED, account, now=now)
     end_sessions(person.id, now=now, reason="erased")
     withdraw_requests(person, actor=actor, now=now)
-    for account in (person, *requests.merged_accounts(person.id)):
+    for account in accounts:
         wipe_account(account, by_name=by_name, actor=actor, now=now)
     db.session.expire_all()
     mail.queue(goodbye)
@@ -136,7 +138,7 @@ def withdraw_requests(person: Person, *, actor: Actor, now: datetime) -> None:
 
 def wipe_account(person: Person, *, by_name: bool = True, actor: Actor, now: datetime) -> None:
     """Delete or empty the rows of one account."""
-    whose = requests.data_subject(person)
+    whose = requests.erasure_subject(person)
     whose = whose if by_name else replace(whose, name="")
     data_exports.forget_all(person.id)
     anonymise_person(person, actor=actor, now=now)
@@ -156,7 +158,7 @@ def anonymise_person(person: Person, *, actor: Actor, now: datetime) -> None:
     person.name, person.email, person.phone = "", personal_data.erased_address(person.id), ""
     person.password_hash = person.verified_at = person.factor_since = None
     person.last_signed_in_at = person.browsers_from = person.invited_at = None
-    person.pseudonymised_at = now
+    person.pseudonymised_at, person.former_addresses = now, None
     db.session.flush()
 
 

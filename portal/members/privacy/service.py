@@ -131,7 +131,7 @@ def count_personal_data(person: Person) -> dict[str, int]:
     """Count by category what there is of somebody and of the accounts merged into theirs."""
     counts = Counter(personal_data.count_rows(requests.data_subject(person)))
     for account in requests.merged_accounts(person.id):
-        subject = requests.data_subject(account)
+        subject = requests.erasure_subject(account)
         if account.name == person.name:  # texts with this name are counted already
             subject = replace(subject, name="")
         counts.update(personal_data.count_rows(subject))

@@ -33,7 +33,8 @@ class Person(Named):
     """Someone we know: with a password they can sign in, without one staff act for them.
 
     `email` is kept in lower case. `password_hash` is an Argon2id hash in its own notation. Who
-    turned out to be somebody else says whom: `merged_into_id`.
+    turned out to be somebody else says whom: `merged_into_id`, and keeps its `former_addresses`,
+    parted by spaces, for an erasure to look for.
     `factor_since` is since when the person has a second factor: a passkey, or an app that is
     confirmed. Browsers that signed in before `browsers_from` are known no longer. `invited_at` is
     when somebody whom staff added was asked to choose a password. `zone` is the IANA zone that they
@@ -63,6 +64,7 @@ class Person(Named):
     browsers_from: Mapped[datetime | None]
     invited_at: Mapped[datetime | None]
     merged_into_id: Mapped[UUID | None] = mapped_column(ForeignKey("person.id"))
+    former_addresses: Mapped[str | None]
 
     @property
     def is_unclaimed(self) -> bool:

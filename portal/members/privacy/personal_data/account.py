@@ -33,6 +33,7 @@ ACCOUNT = (
         exported=(
             Person.name, Person.email, Person.phone, Person.language, Person.zone, Person.state,
             Person.created_at, Person.invited_at, Person.verified_at, Person.last_signed_in_at,
+            Person.former_addresses,
         ),
         on_erasure=Erasure.NAMELESS,
         reason=N_("Other rows hang on it. No name, address, phone or password is left."),

@@ -1,6 +1,7 @@
 """What the pages about people's own data find."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from uuid import UUID
 
 from sqlalchemy import exists, select
@@ -31,7 +32,7 @@ from portal.models import (
 )
 from portal.models.base import is_one_of
 from portal.platform.paging import Order, PageOfRows, page
-from portal.platform.personal_data import DataSubject
+from portal.platform.personal_data import DataSubject, former_addresses
 
 #: What is true of requests that wait for an answer.
 UNDER_WAY = is_one_of(PrivacyRequest.state, (PrivacyState.RECEIVED, PrivacyState.CHECKED))
@@ -42,6 +43,12 @@ def data_subject(person: Person) -> DataSubject:
     own_addresses = select(EmailAddress.address).where(EmailAddress.person_id == person.id)
     addresses = {person.email, *db.session.scalars(own_addresses)}
     return DataSubject(id=person.id, name=person.name, addresses=tuple(sorted(addresses)))
+
+
+def erasure_subject(person: Person) -> DataSubject:
+    """Return the same with the addresses from before a merge, which open nothing for a copy."""
+    whose = data_subject(person)
+    return replace(whose, addresses=(*whose.addresses, *former_addresses(person)))
 
 
 def owns_copy(id: UUID, *, actor: Actor | None) -> bool:
