@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, and_, exists, or_, select
+from sqlalchemy import ColumnElement, Select, and_, exists, func, or_, select
 from sqlalchemy.orm import joinedload
 
 from portal.extensions import db
@@ -19,6 +19,7 @@ from portal.models import (
     BallotOption,
     BallotState,
     Membership,
+    Organisation,
     Person,
 )
 from portal.models.members.people import is_asked, is_notified
@@ -84,8 +85,10 @@ def voters_of(
 
 def select_voters(ballot: Ballot, *, now: datetime) -> Select[Person]:
     """Select who may vote or stands for election, also where the vote has not opened."""
-    entitled = select(BallotEntitlement.organisation_id).where(
-        BallotEntitlement.ballot_id == ballot.id
+    entitled = (
+        select(func.coalesce(Organisation.merged_into_id, Organisation.id))
+        .join_from(BallotEntitlement, Organisation, BallotEntitlement.organisation)
+        .where(BallotEntitlement.ballot_id == ballot.id)
     )
     if ballot.total_votes is None:
         entitled = select_electorate(ballot).with_only_columns(Membership.organisation_id)

@@ -5,10 +5,12 @@ from datetime import UTC, date, datetime
 import pytest
 from sqlalchemy import select
 
+from portal.governance.votes import jobs
 from portal.governance.votes.rules.ballots import closes_later
 from portal.governance.votes.rules.results import written_counts
 from portal.models import Ballot, BallotOption, BallotState, BodyKind, OutgoingMail
 from tests.factories import days
+from tests.feature.governance.merges import merge_organisations
 
 NOON = datetime(2027, 3, 11, 12, tzinfo=UTC)
 TERMS = {"title_en": "New fees", "text_en": "Fees rise.", "record_on": "2027-03-20"}
@@ -93,3 +95,19 @@ def test_two_votes_are_counted_apart(browser, make, strime):
     said = browser.get("governance.ballot", id=second.id).main.text
     assert "1 of 1 vote cast" in said
     assert said.count("Voted: In favour") == 1
+
+
+@pytest.mark.both_databases
+def test_the_result_reaches_the_company_that_a_voter_was_merged_into(
+    app, browser, session, make, strime
+):
+    ballot, survivor = make.ballot(), make.Organisation()
+    heir = make.colleague(survivor)
+    browser.sign_in(make.colleague(strime))
+    vote(browser, ballot)
+    merge_organisations(app, session, make, survivor, strime)
+    with app.app_context():
+        jobs.announce_result(str(ballot.id))
+    session.rollback()
+    results = select(OutgoingMail.recipient).where(OutgoingMail.subject.contains("result"))
+    assert session.scalars(results).all() == [heir.email]
