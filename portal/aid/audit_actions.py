@@ -17,6 +17,7 @@ class AidAction(AuditAction):
     REGISTERED = "aid.registered", N_("Aid entered in the public register")
     NOT_REGISTERED = "aid.not_registered", N_("Aid not entered in the public register after all")
     INDUSTRY_CORRECTED = "aid.industry_corrected", N_("Industry code corrected")
+    RATE_ENTERED = "aid.rate_entered", N_("Exchange rate entered")
     LINK_PROPOSED = "control_link.proposed", N_("Control by another company proposed")
     LINK_CONFIRMED = "control_link.confirmed", N_("Control by another company confirmed")
     LINK_REFUSED = "control_link.refused", N_("Not controlled by another company")

@@ -29,10 +29,10 @@ from portal.aid.pasted_lines import (
     WrongLine,
     read_lines,
 )
-from portal.aid.queries import accounts, ledger
+from portal.aid.queries import accounts, doubles, ledger
 from portal.aid.queries.accounts import SchemeRoom
 from portal.aid.queries.ledger import taken_back
-from portal.aid.rate_fields import RateOfThatDay, RateOfToday
+from portal.aid.rate_fields import RateOfThatDay
 from portal.core.amounts import named_currencies, without_euro
 from portal.core.dates import DAY_FIRST, MONTH_FIRST
 from portal.core.errors import Refused
@@ -47,6 +47,10 @@ from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.organisations import OrganisationField
 from portal.web.money import KronerField
 
+SAME_SUM = N_(
+    "This sum is on the account already, without a place: “%(purpose)s” of %(day)s. If it is the"
+    " same aid, take that line back first. If not, tick the box."
+)
 ROOM = N_("%(scheme)s: room for %(left)s")
 NAME_THE_LAW = InputRequired(_("Name the law or the regulation."))
 WORDS = MaxLength(LONGEST_TEXT)
@@ -249,6 +253,8 @@ class FormerPlaceForm(EarlierAidForm, ForPlaceForm):
         _("How much?"), [InputRequired(_("Write an amount.")), above_zero_without_place],
         description=_("Write 0 if the place was no aid."),
     )  # fmt: skip
+    is_another = BooleanField(_("This is another grant of the same sum"))
+    may_be_double = False
 
     @classmethod
     def about(cls, *subjects: Any) -> Self:
@@ -259,6 +265,18 @@ class FormerPlaceForm(EarlierAidForm, ForPlaceForm):
         if place and not form.is_submitted():
             form.place.data, form.granted_on.data = str(place.id), place.joined_on
         return form
+
+    def validate_amount(self, field: Field) -> None:
+        """Ask where the worth of a place may have come with a pasted list already."""
+        place, amount = self.chosen_place, field.data
+        if self.is_another.data or self.grantor.data or field.errors or not (place and amount):
+            return
+        if self.currency.data not in {KRONER, EURO}:  # refused at its own field, after this
+            return
+        if same := doubles.entered_without_place(place.organisation_id, amount, self.currency.data):
+            self.may_be_double = True
+            values = {"purpose": same.purpose, "day": same.granted_on}
+            raise ValidationError(translate_sentence(Sentence(SAME_SUM, values)))
 
 
 class DeclaredAidForm(EarlierAidForm):
@@ -310,7 +328,8 @@ class EarlierListForm(Form):
         wrong = [each for each in wrong if each not in self.unclear]
         for scheme in ledger.all_schemes():
             if scheme.key == self.scheme.data:
-                wrong = [*wrong, *without_rate(self.grants, scheme)]
+                new = ledger.not_entered(self.grants, scheme)
+                wrong = [*wrong, *without_rate(new), *counted_twice(new)]
         if wrong:
             field.errors = [
                 translate_sentence(each.reason) for each in sorted(wrong, key=attrgetter("line"))
@@ -325,9 +344,15 @@ class EarlierListForm(Form):
             raise ValidationError(f"{translate_sentence(self.unclear[0].reason)} {question}")
 
 
-def without_rate(grants: Sequence[PastedGrant], scheme: AidScheme) -> Iterator[WrongLine]:
-    """Yield the lines, of those that are to be entered, whose day has no rate of exchange."""
-    for each in ledger.not_entered(grants, scheme):
+def counted_twice(grants: Sequence[PastedGrant]) -> Iterator[WrongLine]:
+    """Yield the lines that are in the ledger as the worth of a place."""
+    for each in doubles.entered_with_place(grants):
+        yield WrongLine(each.line, "place", each.granted_on)
+
+
+def without_rate(grants: Sequence[PastedGrant]) -> Iterator[WrongLine]:
+    """Yield the lines whose day has no rate of exchange."""
+    for each in grants:
         try:
             if each.currency != EURO:
                 rate_on(EURO, each.granted_on)
@@ -456,18 +481,3 @@ class NewSchemeForm(SchemeForm):
     def about(cls, *_subjects: object) -> Self:
         """Propose what small aid has."""
         return cls(data={"years": 3, "register_days": 20})
-
-
-class RateForm(BlankForm):
-    """What one euro costs today, where Norges Bank did not tell it."""
-
-    rate = RateOfToday(
-        _("What does one euro cost, in kroner?"),
-        [InputRequired(_("Write a rate, such as 11.6480."))],
-    )
-    is_right = BooleanField(_("This rate is right, however far it is from the last"))
-    source = Trimmed(
-        _("Who says so?"),
-        [InputRequired(_("Write where the rate is from.")), WORDS],
-        description=_("Such as “European Central Bank”."),
-    )

@@ -74,6 +74,8 @@ WRONG = {
     "two_currencies": N_("Line %(line)s: “%(typed)s” has two currencies. Which is it?"),
     "rate": N_("Line %(line)s: the portal knows no exchange rate for %(typed)s. Write this sum in"
                " euro."),
+    "place": N_("Line %(line)s: the company got this sum on %(typed)s with a place in a cohort."
+                " Leave the line out. If it is another grant, enter it on the company’s account."),
     "purpose": N_("Line %(line)s does not say what the aid was for."),
 }  # fmt: skip
 TOO_MANY = N_("That is more than %(most)s lines. Paste them in parts.")

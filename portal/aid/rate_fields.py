@@ -1,22 +1,22 @@
-"""Fields for a rate of the euro that somebody types: a slipped comma is ten times the aid."""
+"""A rate of the euro that somebody types: a slipped comma is ten times the aid."""
 
 from contextlib import suppress
 from decimal import Decimal
 
 from flask_babel import lazy_gettext as _
-from wtforms.validators import (
-    ValidationError,
-)
+from wtforms import BooleanField, Field
+from wtforms.validators import InputRequired, Optional, ValidationError
 
+from portal.aid.pasted_lines import LONGEST_TEXT
 from portal.core.amounts import read_number
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
-from portal.platform.exchange_rates import EURO, rate_on, rate_to_compare, write_rate
+from portal.platform.exchange_rates import EURO, is_quoted, rate_on, rate_to_compare, write_rate
 from portal.platform.language import translate_sentence
-from portal.web.forms.fields import Trimmed
-from portal.web.forms.form import Form
+from portal.web.forms.fields import DayField, MaxLength, Trimmed
+from portal.web.forms.form import BlankForm, Form
 
 #: A rate that differs by more than this share from the last known one is a typing error.
 FAR = Decimal("0.25")
@@ -48,12 +48,12 @@ class EuroRate(Trimmed):
 
 
 class RateOfToday(EuroRate):
-    """What one euro costs today. A lost or shifted comma shows beside the last rate."""
+    """What one euro costs today, or on `quoted_on`. A slipped comma shows beside the last rate."""
 
     def post_validate(self, form: Form, validation_stopped: bool) -> None:
         """Refuse what is more than a quarter from the last rate, unless it is confirmed."""
         super().post_validate(form, validation_stopped)
-        last = rate_to_compare(EURO, today(now=request_time()))
+        last = rate_to_compare(EURO, form["quoted_on"].data or today(now=request_time()))
         if last and self.is_far_from(last.rate) and not form["is_right"].data:
             values = {"rate": write_rate(last.rate), "day": last.quoted_on}
             raise ValidationError(translate_sentence(Sentence(FAR_FROM_LAST, values)))
@@ -72,3 +72,32 @@ class RateOfThatDay(EuroRate):
             if self.is_far_from(known):
                 values = {"rate": write_rate(known)}
                 raise ValidationError(translate_sentence(Sentence(FAR_FROM_KNOWN, values)))
+
+
+class RateForm(BlankForm):
+    """What one euro costs today, where Norges Bank did not tell it."""
+
+    rate = RateOfToday(
+        _("What does one euro cost, in kroner?"),
+        [InputRequired(_("Write a rate, such as 11.6480."))],
+    )
+    is_right = BooleanField(_("This rate is right, however far it is from the last"))
+    source = Trimmed(
+        _("Who says so?"),
+        [InputRequired(_("Write where the rate is from.")), MaxLength(LONGEST_TEXT)],
+        description=_("Such as “European Central Bank”."),
+    )
+    quoted_on = DayField(
+        _("Day of an earlier rate to correct"),
+        [Optional()],
+        description=_("Leave it empty for today’s rate."),
+    )
+
+    def validate_quoted_on(self, field: Field) -> None:
+        """Take no new day: the bank is asked for its history by the days that are stored."""
+        day = field.data
+        if day and day != today(now=request_time()) and not is_quoted(EURO, day):
+            raise ValidationError(
+                _("No rate is stored for this day. A grant’s line on the company’s account names"
+                  " the day of its rate.")
+            )  # fmt: skip

@@ -20,7 +20,6 @@ from portal.aid.forms import (
     LinkEndForm,
     LinkForm,
     NewSchemeForm,
-    RateForm,
     RegisteredForm,
     TakeBackForm,
 )
@@ -28,6 +27,7 @@ from portal.aid.notices import write_notice, write_rate_of
 from portal.aid.pasted_lines import LONGEST_TEXT, SHORTENED
 from portal.aid.queries import accounts, waiting
 from portal.aid.queries import ledger as queries
+from portal.aid.rate_fields import RateForm
 from portal.aid.service import ledger, schemes, undertakings
 from portal.aid.service.ledger import AidWords
 from portal.aid.service.valuation import AidValue
@@ -389,11 +389,13 @@ def restore_scheme(scheme: AidScheme, form: Form) -> ResponseReturnValue:
 @bp.route("/rate", methods=["GET", "POST"])
 @signed_in(may=policy.manages_ledger, form=RateForm)
 def enter_rate(form: RateForm) -> ResponseReturnValue:
-    """Enter what one euro costs today, where no bank told it."""
+    """Enter what one euro costs today, where no bank told it, or correct an earlier rate."""
     if not form.accepted:
         return form.page("aid/rate.html")
-    schemes.enter_rate(
-        form.rate.euro or Decimal(0), source=form.source.data or "", now=request_time()
-    )
-    flash(_("Saved. Aid can be granted for a week."))
+    rate, day, now = form.rate.euro or Decimal(0), form.quoted_on.data, request_time()
+    schemes.enter_rate(rate, source=form.source.data or "", on=day, actor=current_actor(), now=now)
+    if day and day < today(now=now):
+        flash(_("The rate is corrected. What was granted or offered at the old one keeps its sum."))
+    else:
+        flash(_("Saved. Aid can be granted for a week."))
     return redirect(url_for(".index"))

@@ -50,6 +50,12 @@ def has_rate(currency: str, day: date) -> ColumnElement[bool]:
     return exists().where(is_rate_of(currency, day))
 
 
+def is_quoted(currency: str, day: date) -> bool:
+    """Tell whether there is a rate of this very day."""
+    rows = select(ExchangeRate).filter_by(currency=currency, quoted_on=day)
+    return db.session.scalar(rows) is not None
+
+
 def rate_to_compare(currency: str, day: date) -> ExchangeRate | None:
     """Return the last rate that is known, but for one that somebody typed on this day."""
     typed_now = and_(ExchangeRate.quoted_on == day, ExchangeRate.source != BANK)

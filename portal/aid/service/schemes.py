@@ -1,7 +1,7 @@
 """What the law says of aid, and the rate of a day that no bank told."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from decimal import Decimal
 from typing import Any
 from uuid import UUID
@@ -13,11 +13,11 @@ from portal.aid.wording import translated_text
 from portal.core.slugs import distinct, slug
 from portal.core.wording import N_
 from portal.extensions import db
-from portal.models import Actor, AidScheme, CompanyRecord, Organisation, ResultRow
+from portal.models import PORTAL, Actor, AidScheme, Cluster, CompanyRecord, Organisation, ResultRow
 from portal.platform import audit, cluster
 from portal.platform.audit import About
 from portal.platform.cluster import today
-from portal.platform.exchange_rates import KRONER, store_rate
+from portal.platform.exchange_rates import EURO, KRONER, store_rate
 from portal.platform.language import localized_text, translate
 from portal.platform.versions import require_version
 
@@ -108,9 +108,15 @@ def correct_industry(organisation: Organisation, code: str, *, actor: Actor, now
     audit.record(AidAction.INDUSTRY_CORRECTED, organisation, actor=actor, now=now, about=about)
 
 
-def enter_rate(rate: Decimal, *, source: str, now: datetime) -> None:
-    """Save today's euro rate and its source."""
-    store_rate("EUR", today(now=now), rate, source=source, now=now)
+def enter_rate(
+    rate: Decimal, *, source: str, on: date | None = None, actor: Actor = PORTAL, now: datetime
+) -> None:
+    """Save the euro rate of today, or correct that of an earlier day. The ledger keeps its own."""
+    day = on or today(now=now)
+    store_rate(EURO, day, rate, source=source, now=now)
+    about = About(note=f"{day}: 1 {EURO} = {rate} {KRONER} ({source})")
+    subject = db.session.scalars(select(Cluster)).one()
+    audit.record(AidAction.RATE_ENTERED, subject, actor=actor, now=now, about=about)
 
 
 def register_rows(grants: Iterable[ResultRow]) -> Sequence[Sequence[object]]:

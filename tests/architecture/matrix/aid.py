@@ -53,7 +53,7 @@ SCHEME = {
 }  # fmt: skip
 
 WAYS = {
-    "aid.enter_rate": To(body={"rate": "11.5", "source": "A bank"}, quiet=True),
+    "aid.enter_rate": To(body={"rate": "11.5", "source": "A bank"}),
     "aid.enter_list": To(body={"scheme": "small", "lines": "Other;31.12.2025;1000;EUR;;A stand"}),
     "aid.add_scheme": To(body=SCHEME),
     "aid.edit_scheme": To(values={"id": "{aid_scheme}"}, body=SCHEME | {"edited_version": "1"}),

@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select, update
 
-from portal.models import AidEntry, ExchangeRate
+from portal.models import AidEntry, AuditEvent, ExchangeRate
 from tests.factories.base import days
 
 
@@ -54,3 +54,22 @@ def test_a_typed_rate_is_compared_with_that_of_its_day(office, session):
     aid = {"scheme": "small", "purpose": "Fair", "amount": "1150000", "granted_on": str(day)}
     page = office.fill("aid.enter_earlier", aid | {"rate": "1,15"}, slug="fjordlyd", expect=422)
     assert "We know the rate of that day" in page.text
+
+
+def test_a_wrong_rate_of_an_earlier_day_is_corrected_and_audited(office, session):
+    enter_rate(office, "1,15")
+    day = days(-30).date()
+    session.execute(update(ExchangeRate).values(quoted_on=day))
+    enter_rate(office, "11,5", quoted_on=str(day))
+    office.fill("aid.enter_list", {"scheme": "small", "lines": f"Fjordlyd;{day};1150;NOK;;Fair"})
+    assert session.scalar(select(AidEntry.cents)) == 100_00
+    lines = select(AuditEvent).filter_by(action="aid.rate_entered").order_by(AuditEvent.seq)
+    _wrong, right = session.scalars(lines)
+    assert right.note == f"{day}: 1 EUR = 11.5 NOK (ECB)"
+    assert right.actor_id
+
+
+@pytest.mark.parametrize("distance", [-30, 30])
+def test_a_day_without_a_rate_has_none_to_correct(office, distance):
+    page = enter_rate(office, "11,5", quoted_on=str(days(distance).date()), expect=422)
+    assert "No rate is stored" in page.select_one("#quoted_on-error").text

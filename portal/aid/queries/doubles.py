@@ -1,0 +1,43 @@
+"""Our own grants that may be one: a line of a pasted list, and the worth of a place."""
+
+from collections.abc import Collection, Sequence
+from uuid import UUID
+
+from sqlalchemy import select
+
+from portal.aid.pasted_lines import PastedGrant
+from portal.aid.queries.ledger import OUR_GRANTS, join_organisation, left_of
+from portal.extensions import db
+from portal.models import AidEntry, AidKind, AnySelect, Organisation, Participation, ResultRow
+
+
+def select_our_grants(organisation_ids: Collection[UUID]) -> AnySelect:
+    """Select what we gave organisations on any legal basis, and did not take back in full."""
+    grants = select(Organisation.id, AidEntry.granted_on, AidEntry.amount, AidEntry.currency)
+    ours = grants.where(AidEntry.kind.in_(OUR_GRANTS), left_of(AidEntry.cents) > 0)
+    return join_organisation(ours).where(Organisation.id.in_(organisation_ids))
+
+
+def entered_without_place(organisation_id: UUID, amount: int, currency: str) -> ResultRow | None:
+    """Return earlier aid of just this sum that names no place, whatever its day."""
+    same = select_our_grants([organisation_id]).where(
+        AidEntry.kind == AidKind.EARLIER,
+        AidEntry.about_id.is_(None),
+        AidEntry.amount == amount,
+        AidEntry.currency == currency,
+    )
+    newest = same.add_columns(AidEntry.purpose).order_by(AidEntry.granted_on.desc(), AidEntry.id)
+    return db.session.execute(newest.limit(1)).first()
+
+
+def entered_with_place(grants: Sequence[PastedGrant]) -> Sequence[PastedGrant]:
+    """Return our own grants of a list whose day and sum a place of their company has."""
+    ours = [each for each in grants if not each.grantor]
+    query = select_our_grants({each.organisation.id for each in ours})
+    rows = db.session.execute(query.where(AidEntry.about_type == Participation.__tablename__))
+    known = {tuple(row) for row in rows}
+    return [
+        each
+        for each in ours
+        if (each.organisation.id, each.granted_on, each.amount, each.currency) in known
+    ]

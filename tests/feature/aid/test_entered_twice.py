@@ -1,0 +1,63 @@
+"""Aid that came with a place and also stands in a pasted list counts once."""
+
+import pytest
+from sqlalchemy import func, select
+
+from portal.models import AidEntry
+from tests.factories.base import days
+
+pytestmark = pytest.mark.both_databases
+DAY = days(-200).date()
+
+
+@pytest.fixture
+def place(browser, make):
+    make.AidScheme(key="small")
+    company = make.Organisation(display_name="Fjordlyd", slug="fjordlyd")
+    place = make.Participation(organisation=company)
+    browser.sign_in(make.staff("programmes"))
+    return place
+
+
+def paste(browser, amount=5000, grantor="", purpose="Incubator", expect=302):
+    line = f"Fjordlyd;{DAY};{amount};EUR;{grantor};{purpose}"
+    return browser.fill("aid.enter_list", {"scheme": "small", "lines": line}, expect=expect)
+
+
+def worth(place):
+    aid = {"scheme": "small", "purpose": "A desk", "amount": "5000", "currency": "EUR"}
+    return aid | {"granted_on": str(DAY), "place": str(place.id)}
+
+
+def total(session):
+    return session.scalar(select(func.sum(AidEntry.cents))) // 100
+
+
+def test_the_worth_of_a_place_that_was_pasted_is_asked_about(browser, session, place):
+    paste(browser)
+    page = browser.fill("aid.enter_earlier", worth(place), slug="fjordlyd", expect=422)
+    assert "“Incubator”" in page.select_one("#amount-error").text
+    assert page.select("#is_another")
+    assert total(session) == 5000
+    again = worth(place) | {"is_another": "y", "key": page.select_one("[name=key]")["value"]}
+    browser.send("aid.enter_earlier", again, slug="fjordlyd")
+    assert total(session) == 10_000
+
+
+def test_a_pasted_line_that_was_taken_back_for_its_place_stays_out(browser, session, place):
+    paste(browser)
+    back = {"amount": "5000", "reason": "It came with a place."}
+    browser.fill("aid.take_back", back, id=session.scalar(select(AidEntry.id)))
+    browser.fill("aid.enter_earlier", worth(place), slug="fjordlyd")
+    assert "Line 1" in paste(browser, expect=422).select_one("#lines-error").text
+    paste(browser, purpose="A desk")  # the very same line is skipped
+    assert total(session) == 5000
+
+
+def test_other_sums_and_aid_from_others_are_entered_unasked(browser, session, place):
+    paste(browser, amount=1)
+    paste(browser, grantor="Fylket")
+    browser.fill("aid.enter_earlier", worth(place), slug="fjordlyd")
+    paste(browser, amount=2)
+    paste(browser, grantor="Kommunen")
+    assert total(session) == 15_003
