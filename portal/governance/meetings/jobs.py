@@ -8,8 +8,14 @@ from portal.extensions import db
 from portal.governance.meetings import rules
 from portal.governance.meetings.queries import approval
 from portal.governance.meetings.queries import written_procedures as procedure_queries
-from portal.governance.meetings.queries.meetings import called_by_seats
-from portal.governance.meetings.service import letters, meetings, minutes, written_procedures
+from portal.governance.meetings.queries.meetings import called_assemblies, called_by_seats
+from portal.governance.meetings.service import (
+    assembly_calls,
+    letters,
+    meetings,
+    minutes,
+    written_procedures,
+)
 from portal.models import BodyMeeting, BodyMeetingState, BodySeat
 from portal.platform import jobs
 from portal.platform.database import transaction
@@ -61,6 +67,27 @@ def update_deputies() -> None:
         if meeting.state is BodyMeetingState.CALLED:
             letters.release_former_holders(meeting, now=now)
             letters.update_deputies(meeting, now=now)
+
+    jobs.for_each(due, update)
+
+
+@jobs.job("body_meetings.update_assembly_calls", every=timedelta(minutes=10))
+def update_assembly_calls() -> None:
+    """Call who has joined the members' assembly since its call, and release who has left it."""
+    now = clock.now()
+    with transaction(writing=False):  # looking through all members holds up no writer
+        due = [
+            each.id
+            for each in called_assemblies(now=now)
+            if assembly_calls.newcomers(each, now=now) or assembly_calls.leavers(each, now=now)
+        ]
+
+    def update(id: UUID) -> None:
+        meeting = db.session.get_one(BodyMeeting, id)
+        lock(meeting)
+        if meeting.state is BodyMeetingState.CALLED:
+            assembly_calls.call_newcomers(meeting, now=clock.now())
+            assembly_calls.release_leavers(meeting, now=clock.now())
 
     jobs.for_each(due, update)
 

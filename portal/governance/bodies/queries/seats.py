@@ -71,11 +71,16 @@ def has_people(body: Body, *, now: datetime) -> bool:
 
 def select_people(body: Body, *, now: datetime) -> Select[Person]:
     """Select who sits in a body now and can be written to; in the assembly, whom members sent."""
+    return select(Person).where(sits_in(body, now=now), *is_notified())
+
+
+def sits_in(body: Body, *, now: datetime) -> ColumnElement[bool]:
+    """Return the condition for people who sit in a body now."""
     seats = (BodySeat.body_id == body.id, BodySeat.person_id == Person.id, *seat_counts(now=now))
     sits: ColumnElement[bool] = exists().where(*seats)
     if body.kind is BodyKind.ASSEMBLY:
         sits = or_(sits, represents_member(Person.id, now=now))
-    return select(Person).where(sits, *is_notified())
+    return sits
 
 
 def has_left(*, now: datetime) -> ColumnElement[bool]:

@@ -19,6 +19,7 @@ IN_CALENDAR = N_("The entry for your calendar comes with this e-mail, and follow
 TERM_OVER = N_("Your term is over by then, so you are not called to “%(title)s” any more.")
 NO_SEAT_NOW = N_("“%(title)s” has changed. You have no seat that counts now; if you have one before"
                  " the meeting, you are called anew.")  # fmt: skip
+NO_MEMBER_NOW = N_("You represent no member now, so you are not called to “%(title)s” any more.")
 OUT = N_("Your calendar takes it out.")
 ITEM = N_("%(number)s. %(title)s")
 MEETS = N_("%(body)s meets on %(when)s: “%(title)s”.")

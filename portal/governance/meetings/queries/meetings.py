@@ -153,6 +153,13 @@ def unminuted_meetings(seat: BodySeat) -> Sequence[BodyMeeting]:
     return db.session.scalars(query.order_by(BodyMeeting.starts_at, BodyMeeting.id)).all()
 
 
+def called_assemblies(*, now: datetime) -> Sequence[BodyMeeting]:
+    """Return the called meetings to come of the members' assembly."""
+    query = select(BodyMeeting).join(BodyMeeting.body).where(Body.kind == BodyKind.ASSEMBLY)
+    to_come = (BodyMeeting.state == BodyMeetingState.CALLED, BodyMeeting.starts_at > now)
+    return db.session.scalars(query.where(*to_come).order_by(BodyMeeting.id)).all()
+
+
 def called_by_seats(*, now: datetime) -> Sequence[UUID]:
     """Return the called meetings to come, but for the assembly's: that calls everybody."""
     query = select(BodyMeeting.id).join(BodyMeeting.body)

@@ -16,9 +16,10 @@ from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries.meetings import SeatAttendance
 from portal.governance.meetings.queries.members import count_electorate, of_members, own_members
 from portal.governance.meetings.queries.minutes import has_stepped_out
+from portal.governance.meetings.service.calls import call, renew_entry
 from portal.governance.meetings.service.corrected_seats import align_attendance
 from portal.governance.meetings.service.items import OPEN
-from portal.governance.meetings.service.letters import call, release_deputies, renew_entry
+from portal.governance.meetings.service.letters import release_deputies
 from portal.governance.meetings.workflow import MEETING
 from portal.models import (
     Actor,

@@ -17,6 +17,15 @@ from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries.approval import select_people_to_approve
 from portal.governance.meetings.queries.members import of_members
 from portal.governance.meetings.queries.minutes import latest_minutes
+from portal.governance.meetings.service import assembly_calls
+from portal.governance.meetings.service.calls import (
+    call,
+    call_rule,
+    called_ids,
+    called_people,
+    forget_calls,
+    renew_entry,
+)
 from portal.models import (
     AgendaItem,
     BodyMeeting,
@@ -24,19 +33,18 @@ from portal.models import (
     BodySeat,
     MeetingAttendance,
     Person,
-    Presence,
     Reminder,
 )
 from portal.models.members.people import is_notified
 from portal.platform import jobs, mail
 from portal.platform.auth.roles import represents_member
+from portal.platform.locks import lock
 from portal.platform.mail import Letter
-from portal.platform.versions import bump_version
 
 WRITE = "body_meetings.write"
 MINUTES = "minutes"
 LETTERS = {
-    "called": mails.invitation_letters,
+    "called": assembly_calls.invite,
     "changed": mails.change_letters,
     "cancelled": mails.cancellation_letters,
 }
@@ -91,31 +99,6 @@ def write_later(meeting: BodyMeeting, news: str) -> None:
     jobs.enqueue(WRITE, arguments)
 
 
-def call_rule(meeting: BodyMeeting) -> str:
-    """Return under which rule it is kept who was called to a meeting."""
-    return f"called:{meeting.id}"
-
-
-def called_ids(meeting: BodyMeeting) -> set[UUID]:
-    """Return the ids of the people who were called to a meeting."""
-    calls = select(Reminder.subject_id).where(Reminder.rule == call_rule(meeting))
-    return set(db.session.scalars(calls))
-
-
-def called_people(meeting: BodyMeeting) -> Sequence[Person]:
-    """Return who was called to a meeting, and is written to."""
-    people = select(Person).where(Person.id.in_(called_ids(meeting)), *is_notified())
-    return db.session.scalars(people.order_by(Person.id)).all()
-
-
-def call(meeting: BodyMeeting, people: Iterable[Person], *, now: datetime) -> None:
-    """Call people to a meeting, each once: also whoever has another seat or term since."""
-    rule, called = call_rule(meeting), called_ids(meeting)
-    new = [person for person in people if person.id not in called]
-    db.session.add_all(Reminder(subject_id=each.id, rule=rule, sent_at=now) for each in new)
-    mail.queue(*mails.invitation_letters(meeting, new, now=now))
-
-
 def forget_former_holders(meeting: BodyMeeting, *, now: datetime) -> None:
     """Forget the call and the answer of whoever has no seat, and so misses a change.
 
@@ -132,19 +115,6 @@ def forget_former_holders(meeting: BodyMeeting, *, now: datetime) -> None:
     )
     answers = delete(MeetingAttendance).where(MeetingAttendance.meeting_id == meeting.id)
     db.session.execute(answers.where(MeetingAttendance.seat_id.in_(former)))
-
-
-def forget_calls(meeting: BodyMeeting, people: Iterable[Person]) -> None:
-    """Forget that people were called, and that they said they would come."""
-    ids = [person.id for person in people]
-    calls = delete(Reminder).where(Reminder.rule == call_rule(meeting))
-    db.session.execute(calls.where(Reminder.subject_id.in_(ids)))
-    answers = delete(MeetingAttendance).where(
-        MeetingAttendance.meeting_id == meeting.id,
-        MeetingAttendance.presence == Presence.COMING,
-        MeetingAttendance.seat_id.in_(select(BodySeat.id).where(BodySeat.person_id.in_(ids))),
-    )
-    db.session.execute(answers)
 
 
 def release_deputies(meeting: BodyMeeting, invitees: Iterable[Person], *, now: datetime) -> None:
@@ -176,7 +146,10 @@ def release_outgoing(
 
 def release_former_holders(meeting: BodyMeeting, *, now: datetime) -> None:
     """Take a meeting out of the calendars of those who will have left the body by then."""
-    if of_members(meeting) or meeting.called_at is None or meeting.starts_at <= now:
+    if meeting.called_at is None or meeting.starts_at <= now:
+        return
+    if of_members(meeting):
+        assembly_calls.release_leavers(meeting, now=now)
         return
     called = select(Reminder.subject_id).where(Reminder.rule == call_rule(meeting))
     seated = queries.select_seated(meeting)
@@ -202,13 +175,6 @@ def update_deputies(meeting: BodyMeeting, *, now: datetime) -> None:
         release_deputies(meeting, spared, now=now)
 
 
-def renew_entry(meeting: BodyMeeting, *, now: datetime) -> None:
-    """Count a new version: a calendar ignores an entry that is no newer than the one it has."""
-    meeting.changed_at = now
-    bump_version(meeting)
-    db.session.flush()
-
-
 def is_outdated(meeting: BodyMeeting, news: str) -> bool:
     """Tell whether by now a meeting is cancelled, the item dropped, or no minutes wait."""
     name, _colon, item_id = news.partition(":")
@@ -223,7 +189,8 @@ def select_readers(meeting: BodyMeeting, news: str, *, now: datetime) -> Select[
     """Select whom news is for: everybody in the assembly, or those who approve its minutes."""
     if news == MINUTES:
         return select_people_to_approve(meeting, now=now)
-    return select_people(meeting.body, now=now)
+    people = select_people(meeting.body, now=now)
+    return people.where(~assembly_calls.was_called(meeting)) if news == "called" else people
 
 
 def write_to_members(
@@ -231,6 +198,7 @@ def write_to_members(
 ) -> None:
     """Write to the next people of the assembly, unless the news is outdated meanwhile."""
     meeting = db.session.get_one(BodyMeeting, id)
+    lock(meeting)  # newcomers are called by another job
     is_too_late = meeting.ends_at <= now and news not in {MINUTES, "cancelled"}
     if is_too_late or is_outdated(meeting, news):
         return

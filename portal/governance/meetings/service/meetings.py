@@ -17,6 +17,8 @@ from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries.members import count_electorate
 from portal.governance.meetings.queries.minutes import latest_minutes
 from portal.governance.meetings.rules import NOT_HELD_YET
+from portal.governance.meetings.service.calls import call as call_people
+from portal.governance.meetings.service.calls import called_ids, renew_entry
 from portal.governance.meetings.service.corrected_seats import align_attendance
 from portal.governance.meetings.service.letters import (
     announce_change,
@@ -26,7 +28,6 @@ from portal.governance.meetings.service.letters import (
     release_outgoing,
     write_to_people,
 )
-from portal.governance.meetings.service.letters import call as call_people
 from portal.governance.meetings.service.written_procedures import ask_newcomer
 from portal.governance.meetings.workflow import MEETING
 from portal.models import (
@@ -253,7 +254,11 @@ def call_newcomer(seat: BodySeat, *, now: datetime) -> None:
     for meeting in queries.unminuted_meetings(seat):
         if transfer_earlier_answer(meeting, seat) or meeting.starts_at <= now:
             continue
-        if seat.person_id in {each.id for each in queries.people_expected(meeting, now=now)}:
+        lock(meeting)
+        expected = {each.id for each in queries.people_expected(meeting, now=now)}
+        is_new = seat.person_id in expected - called_ids(meeting)
+        if is_new and meeting.state is not BodyMeetingState.CANCELLED:
+            renew_entry(meeting, now=now)  # their calendar may hold the release from a former seat
             call_people(meeting, [seat.person], now=now)
 
 

@@ -1,5 +1,8 @@
 """Whoever was called to a meeting keeps a true calendar."""
 
+import re
+
+from portal.governance.meetings import jobs
 from portal.models import BodyKind, BodyMeetingState, SeatRole
 from tests.factories.base import days
 from tests.feature.governance.meetings.test_convocation import facts
@@ -9,6 +12,27 @@ def call(browser, meeting, chair):
     meeting.state, meeting.called_at = BodyMeetingState.PLANNED, None
     browser.sign_in(chair)
     browser.fill("governance.call_meeting", id=meeting.id)
+
+
+def sequence(letter):
+    return int(re.search(r"SEQUENCE:(\d+)", letter.calendar)[1])
+
+
+def test_the_call_for_a_seat_given_anew_is_newer_than_the_release(
+    app, browser, session, make, board, meeting, kari, elect, mails
+):
+    seat = elect("Liv Moe")
+    call(browser, meeting, kari)
+    seat.ends_at = days(0)
+    session.commit()
+    with app.app_context():
+        jobs.update_deputies()
+    again = make.BodySeat(body=board, person=seat.person, starts_at=days(0))
+    session.commit()
+    with app.app_context():
+        jobs.call_newcomer(str(again.id))
+    first, release, second = (sequence(each) for each in mails() if "liv" in each.recipient)
+    assert first < release < second
 
 
 def test_a_meeting_that_moves_between_two_terms_leaves_the_calendar(

@@ -2,7 +2,7 @@
 
 from sqlalchemy import select
 
-from portal.governance.meetings.service.letters import call_rule
+from portal.governance.meetings.service.calls import call_rule
 from portal.models import (
     BodyMeetingState,
     MeetingAttendance,

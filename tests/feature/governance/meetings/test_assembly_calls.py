@@ -1,0 +1,130 @@
+"""The call to the members' assembly follows those who come and go before it meets."""
+
+import pytest
+from sqlalchemy import update
+
+from portal.governance import letters
+from portal.governance.meetings.jobs import update_assembly_calls, write_to_members
+from portal.governance.meetings.service import assembly_calls
+from portal.models import Affiliation, BodyKind, SeatRole
+from portal.platform import jobs
+from tests.factories.base import days
+from tests.feature.governance.meetings.test_convocation import facts
+from tests.feature.governance.meetings.test_missed_changes import call, sequence
+from tests.support.overlaps import meanwhile
+
+pytestmark = pytest.mark.both_databases
+
+
+@pytest.fixture
+def meeting(make):
+    meeting = make.BodyMeeting(body=make.Body(kind=BodyKind.ASSEMBLY), starts_at=days(30))
+    make.AgendaItem(meeting=meeting, title="Accounts")
+    return meeting
+
+
+@pytest.fixture
+def work(app, session, mails):
+    """Run the worker, the periodic job twice, and return the new letters."""
+
+    def run():
+        session.commit()
+        with app.app_context():
+            jobs.drain()
+            update_assembly_calls()
+            update_assembly_calls()
+        return mails()
+
+    return run
+
+
+@pytest.fixture
+def called(browser, make, meeting, work):
+    """A representative who got the call."""
+    person = make.colleague(make.voting_member())
+    call(browser, meeting, make.BodySeat(body=meeting.body, role=SeatRole.CHAIR).person)
+    assert len(work()) == 2
+    return person
+
+
+def end_role(session, person, moment):
+    session.execute(update(Affiliation).filter_by(person_id=person.id).values(ends_at=moment))
+
+
+@pytest.mark.usefixtures("called")
+def test_who_joins_after_the_call_is_called_once(make, work):
+    firm = make.voting_member()
+    newcomer = make.colleague(firm)
+    make.colleague(firm, "member")
+    make.colleague(make.Organisation())
+    [letter] = work()
+    assert letter.recipient == newcomer.email
+    assert "1. Accounts" in letter.text
+
+
+def test_who_leaves_loses_the_entry_and_gets_a_newer_one_on_coming_back(session, called, work):
+    end_role(session, called, days(0))
+    [release] = work()
+    assert release.recipient == called.email
+    assert "METHOD:CANCEL" in release.calendar
+    released_at = sequence(release)
+    end_role(session, called, None)
+    [again] = work()
+    assert "METHOD:REQUEST" in again.calendar
+    assert sequence(again) > released_at
+
+
+def test_who_left_just_before_a_cancellation_is_told_without_its_reason(
+    browser, session, meeting, called, mails
+):
+    end_role(session, called, days(0))
+    browser.fill("governance.cancel_meeting", {"reason": "Storm."}, id=meeting.id)
+    [letter] = mails()
+    assert "METHOD:CANCEL" in letter.calendar
+    assert "Storm" not in letter.text
+
+
+@pytest.mark.usefixtures("called")
+def test_a_move_calls_nobody_a_second_time(browser, meeting, work):
+    browser.fill("governance.edit_meeting", facts(days(40)), id=meeting.id)
+    assert [each.subject.partition(":")[0] for each in work()] == ["Changed"] * 2
+
+
+@pytest.mark.usefixtures("meeting")
+def test_a_call_of_an_earlier_version_is_not_repeated(make, work):
+    make.colleague(make.voting_member())
+    assert work() == []
+
+
+def test_nobody_is_called_twice_while_the_first_letters_go_out(
+    app, session, make, meeting, work, monkeypatch
+):
+    monkeypatch.setattr(letters, "AT_ONCE", 1)
+    addresses = [make.colleague(make.voting_member()).email for _each in range(3)]
+    session.commit()
+    with app.app_context():
+        write_to_members(str(meeting.id), news="called", version=1)
+        update_assembly_calls()
+    assert sorted(each.recipient for each in work()) == sorted(addresses)
+
+
+@pytest.mark.usefixtures("called")
+def test_nobody_is_called_once_it_has_begun(make, meeting, work):
+    meeting.starts_at = days(-0.01)
+    make.colleague(make.voting_member())
+    assert work() == []
+
+
+@pytest.mark.on_postgresql
+@pytest.mark.usefixtures("called")
+def test_two_workers_at_once_call_a_newcomer_once(app, session, make, meeting, mails):
+    make.colleague(make.voting_member())
+    id = str(meeting.id)
+    session.commit()
+
+    def write():
+        write_to_members(id, news="called", version=0)
+
+    with app.app_context(), meanwhile(app, write, after=(assembly_calls, "invite")):
+        update_assembly_calls()
+    assert len(mails()) == 1
