@@ -15,12 +15,14 @@ from wtforms.validators import (
 )
 
 from portal.core.amounts import read_number
-from portal.excellence.indicators.queries.indicators import today
+from portal.excellence.indicators import policy
+from portal.excellence.indicators.queries.indicators import set_in_force, today
 from portal.excellence.indicators.queries.records import AHEAD, colleagues
 from portal.excellence.indicators.service.documents import DocumentWords
 from portal.excellence.indicators.service.office import PostWords
 from portal.models import Cluster, EvidenceDocument, OfficePost
 from portal.platform.auth.who import current_actor, request_time
+from portal.platform.language import localized_text
 from portal.web.forms.choices import as_id, as_optional_id, keep_choice
 from portal.web.forms.fields import (
     DayField,
@@ -114,18 +116,32 @@ class DocumentForm(DocumentFields):
 class EditDocumentForm(Edited, DocumentFields):
     """A document that there is already."""
 
+    code = SelectField(_("Which indicator does it show?"))
     document: EvidenceDocument
 
     @classmethod
     def about(cls, document: EvidenceDocument) -> Self:
         """Fill in the stored values."""
-        names = ("title", "url", "owner_id", "due_on")
+        names = ("code", "title", "url", "owner_id", "due_on")
         form = cls(data={name: getattr(document, name) for name in names})
         form.document = document
         keep_choice(form.owner_id, document.owner_id, document.owner.name)
+        form.offer_indicators()
         if form.edited_version.data is None:
             form.edited_version.data = document.version
         return form
+
+    def offer_indicators(self) -> None:
+        """Let the office choose among the indicators in force; others do not see those."""
+        own = set_in_force(today()) if policy.office(current_actor()) else None
+        if own is None:
+            del self.code
+            return
+        self.code.choices = [
+            SelectChoice(each.code, f"{each.code} {localized_text(each, 'name')}")
+            for each in own.indicators
+        ]
+        keep_choice(self.code, self.document.code, self.document.code)
 
     def validate_due_on(self, field: Field) -> None:
         """Require a new date with a new file or link: the stored one was for the old."""

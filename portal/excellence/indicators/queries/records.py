@@ -14,6 +14,7 @@ from portal.models import (
     Cluster,
     EvidenceDocument,
     Indicator,
+    IndicatorSet,
     OfficePost,
     OfficeTraining,
     Person,
@@ -34,6 +35,14 @@ def documents(indicator: Indicator) -> Sequence[EvidenceDocument]:
     whole = query.options(joinedload(EvidenceDocument.file), joinedload(EvidenceDocument.owner))
     nearest = whole.order_by(EvidenceDocument.due_on, EvidenceDocument.id)
     return db.session.scalars(nearest.limit(MOST)).all()
+
+
+def documents_outside(own: IndicatorSet, *, actor: Actor) -> Sequence[EvidenceDocument]:
+    """Return the documents whose number no indicator of a set has."""
+    codes = [each.code for each in own.indicators]
+    query = EvidenceDocument.visible_to(actor).where(EvidenceDocument.code.not_in(codes))
+    ordered = query.order_by(EvidenceDocument.code, EvidenceDocument.id)
+    return db.session.scalars(ordered.limit(MOST)).all()
 
 
 def documented_codes(today: date) -> frozenset[str]:

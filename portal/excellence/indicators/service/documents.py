@@ -42,13 +42,15 @@ def edit_document(
     document: EvidenceDocument,
     words: DocumentWords,
     *,
+    code: str | None = None,
     version: int | None,
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Replace a document that ran out, or hand it to somebody else."""
-    names = ("title", "url", "owner_id", "due_on")
+    """Replace a document that ran out, or hand it to somebody else or to another indicator."""
+    names = ("code", "title", "url", "owner_id", "due_on")
     require_version(document, version, theirs={name: getattr(document, name) for name in names})
+    document.code = code or document.code
     write_words(document, words, actor=actor)
     audit.record(IndicatorAction.DOCUMENT_EDITED, document, actor=actor, now=now)
 

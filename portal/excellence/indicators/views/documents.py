@@ -34,7 +34,8 @@ def document(document: EvidenceDocument, form: EditDocumentForm) -> ResponseRetu
     if not form.accepted:
         return form.page("excellence/indicators/document.html", indicator=None, document=document)
     version, actor, now = form.edited_version.data, current_actor(), request_time()
-    service.edit_document(document, form.words(), version=version, actor=actor, now=now)
+    code = form.code.data if "code" in form else None
+    service.edit_document(document, form.words(), code=code, version=version, actor=actor, now=now)
     flash(_("Saved."))
     return back(document.code)
 

@@ -22,7 +22,7 @@ from portal.excellence.indicators.service import readings
 from portal.excellence.indicators.views.blueprint import bp
 from portal.models import Indicator
 from portal.platform.indicators import CALCULATIONS, Calculation
-from portal.web.access import allows, signed_in
+from portal.web.access import allows, current_actor, signed_in
 from portal.web.forms.form import Form
 from portal.web.panels import sort_panels
 
@@ -47,6 +47,7 @@ def index() -> ResponseReturnValue:
         "excellence/indicators/index.html",
         own=own,
         lines=lines,
+        unassigned=records.documents_outside(own, actor=current_actor()) if own else (),
         groups=by_group(lines),
         calculated_at=max((row.calculated_at for row in values.values()), default=None),
     )
