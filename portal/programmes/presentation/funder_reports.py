@@ -383,7 +383,17 @@ def describe_gaps(report: FunderReport) -> Sequence[str]:
                          " the total."), count=unknown)
         )  # fmt: skip
     notes += [translate(UNENTERED[key]) for key in UNENTERED if values.get(key, 0) is None]
-    return [*notes, *describe_older_aid(report)]
+    return [*notes, *describe_withheld_changes(report), *describe_older_aid(report)]
+
+
+def describe_withheld_changes(report: FunderReport) -> Iterator[str]:
+    """Say where the last report is outdated by numbers that funders do not get."""
+    if keys := report.content.get("withheld_changes"):
+        text = N_(
+            "Numbers in these parts of the last report have changed since: %(parts)s. The funder’s"
+            " copy leaves out new values that could tell of a single company."
+        )
+        yield translate(text, parts="; ".join(translate(SECTIONS[key]) for key in keys))
 
 
 def describe_older_aid(report: FunderReport) -> Iterator[str]:

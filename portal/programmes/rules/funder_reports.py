@@ -241,6 +241,20 @@ def changed_numbers(
     ]  # fmt: skip
 
 
+def sections_with_withheld_changes(
+    earlier: Iterable[ReportSection], today: Sequence[ReportSection]
+) -> Sequence[str]:
+    """Return the keys of the sections in which a number changed that is not public.
+
+    Not the numbers' own: that “left early” changed could tell what became of one company.
+    """
+    return [
+        section.key
+        for section in earlier
+        if not all(change.public for change in changed_numbers([section], today))
+    ]
+
+
 def changed_lists(
     earlier: Iterable[ReportSection], today: Iterable[ReportSection]
 ) -> Sequence[ReportSection]:

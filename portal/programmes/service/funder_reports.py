@@ -35,6 +35,7 @@ from portal.programmes.rules.funder_reports import (
     ReportSection,
     changed_lists,
     changed_numbers,
+    sections_with_withheld_changes,
     with_disclosure,
 )
 from portal.programmes.workflow import REPORT
@@ -127,6 +128,7 @@ def compare_with_last(report: FunderReport, *, now: datetime) -> dict[str, objec
     return {
         "changes": [vars(change) for change in changed_numbers(last_sections, sections)],
         "changed_lists": [each.as_dict() for each in lists],
+        "withheld_changes": sections_with_withheld_changes(last_sections, sections),
         "older_aid": queries.changes_of_older_aid(report, last),
         "since": str(last.id),
         "compared": (last.from_on.isoformat(), last.to_on.isoformat()),

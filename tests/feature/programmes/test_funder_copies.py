@@ -274,6 +274,9 @@ def test_of_what_has_changed_a_funder_reads_only_what_names_and_aid_say_too(
     ]
     [change] = document_of(browser, later)[1]["parts"][-1]["numbers"]
     assert (change["name"], change["value"].split()[-1]) == ("Budget", "5,000")
+    named = "last report have changed since: Milestones. "
+    assert named in str(workbook_of(browser, later))
+    assert named in " ".join(document_of(browser, later)[1]["gaps"])
 
 
 def test_who_was_not_reached_or_was_let_off_has_not_answered(
