@@ -90,14 +90,14 @@ def move_budget(days: int, *, zone: str) -> None:
 
 
 def move_strategy(days: int, *, zone: str) -> None:
-    """Move the years of each strategy as a budget's, and of all reviews as the first one's."""
+    """Move the years of each strategy as a budget's, and of all reviews as the last one's."""
     for strategy in db.session.scalars(select(Strategy)):
         years = count_years(strategy, days, zone=zone)
         strategy.first_year += years
         strategy.last_year += years
     reviews = db.session.scalars(select(StrategyReview).order_by(StrategyReview.year)).all()
     for review in reversed(reviews) if days > 0 else reviews:
-        review.year += count_years(reviews[0], days, zone=zone)
+        review.year += count_years(reviews[-1], days, zone=zone)
         db.session.flush()  # a year has one review at a time
 
 

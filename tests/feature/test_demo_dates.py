@@ -93,14 +93,16 @@ def test_refreshing_by_exactly_a_year_meets_no_period_of_the_same_membership(
         of_strategy = select(Strategy.first_year, Strategy.last_year, StrategyReview.year).join(
             StrategyReview
         )
-        years = db.session.execute(of_strategy).one()
+        years = sorted(db.session.execute(of_strategy))
+        assert len(years) == 2
         db.session.rollback()
         for days in (365, 0):
             refresh(now=NOW + timedelta(days=days))
             newest = db.session.scalar(select(func.max(AuditEvent.at)))
             assert newest.date() < date(2026, 11, 24) + timedelta(days=days)
             assert set(db.session.scalars(select(BudgetLine.year))) == {year + days // 365}
-            assert list(db.session.execute(of_strategy).one()) == [y + days // 365 for y in years]
+            moved = [tuple(each + days // 365 for each in row) for row in years]
+            assert sorted(db.session.execute(of_strategy)) == moved
             db.session.rollback()
 
 

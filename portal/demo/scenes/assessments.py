@@ -14,6 +14,7 @@ from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.service import assessments, experts, packs, preparation, results
 from portal.excellence.assessments.service.preparation import TaskWords
 from portal.excellence.assessments.service.results import CertificateWords
+from portal.excellence.indicators.service import readings
 from portal.extensions import db
 from portal.members.accounts.service import accounts
 from portal.models import (
@@ -21,7 +22,6 @@ from portal.models import (
     AssessmentScore,
     AssessmentTask,
     ExpertQuestion,
-    IndicatorReading,
 )
 from portal.platform.files import Upload
 from portal.platform.newcomers import InvitedPerson
@@ -91,21 +91,7 @@ def freeze_evidence(demo: Demo, script: Entry, locked_hash: str, *, now: datetim
         expert = experts.invite(assessment, invitee, actor=actor, now=now)
         expert.person.password_hash = locked_hash
         demo.people[entry["name"]] = expert.person.id
-    write_values(script["values"], now=now)
-    packs.freeze(assessment, actor=actor, now=now)
-
-
-def write_values(values: Entry, *, now: datetime) -> None:
-    """Store what was known of the cluster before it had this portal."""
-    for calculation, entry in values.items():
-        numbers = {name: number for name, number in entry.items() if name != "value"}
-        details = {"numbers": numbers, "counted": [], "missing": [], "totals": [0, 0]}
-        reading = IndicatorReading(
-            calculation=calculation, as_of=now.date(), value=entry["value"], listed=details,
-            calculated_at=now,
-        )  # fmt: skip
-        db.session.add(reading)
-    db.session.flush()
+    packs.freeze(assessment, values=readings.work_out(now=now), actor=actor, now=now)
 
 
 def verify_expert(demo: Demo, entry: Entry, *, now: datetime) -> None:

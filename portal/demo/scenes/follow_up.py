@@ -33,6 +33,9 @@ def schedule(demo: Demo) -> None:
         )
     for talk in script["talk"]:
         demo.add(at(talk["held"]), note_talk, talk)
+    for organisation, day in script["visits"]["days"].items():
+        visit = {"organisation": organisation, "kind": "visit", "text": script["visits"]["text"]}
+        demo.add(demo.calendar.morning(day), note_talk, visit)
     demo.add(at(LISTED), write_lists, cohort, script)
 
 

@@ -27,25 +27,36 @@ from portal.models import (
 
 #: So long after one organisation the next one answers.
 APART = timedelta(hours=9, minutes=40)
-YEARS = 4
 
 
 def schedule(demo: Demo) -> None:
-    """Add both consultations, the strategy between them, and how far its actions are."""
-    script, at = read("strategy"), demo.calendar.at
-    for entry in script["consultation"]:
-        demo.add(at(entry["drafted"]), draft_consultation, entry)
-        opens_at = at(f"{entry['opens']} 08:00")
-        demo.add(opens_at, invite_voices, entry)
-        for number, answers in enumerate(entry["answer"], start=1):
-            demo.add(opens_at + number * APART, answer_consultation, entry, answers)
-        if "published" in entry:
-            demo.add(at(entry["read"]), answer_thoughts, entry)
-            demo.add(at(entry["published"]), publish_answers, entry)
-    plan = script["strategy"]
+    """Add both strategies with their consultations."""
+    for script in (read("first_strategy"), read("strategy")):
+        for entry in script["consultation"]:
+            schedule_consultation(demo, entry)
+        schedule_strategy(demo, script["strategy"])
+
+
+def schedule_consultation(demo: Demo, entry: Entry) -> None:
+    """Add a consultation, its answers, and what became of them."""
+    at = demo.calendar.at
+    demo.add(at(entry["drafted"]), draft_consultation, entry)
+    opens_at = at(f"{entry['opens']} 08:00")
+    demo.add(opens_at, invite_voices, entry)
+    for number, answers in enumerate(entry["answer"], start=1):
+        demo.add(opens_at + number * APART, answer_consultation, entry, answers)
+    if "read" in entry:
+        demo.add(at(entry["read"]), answer_thoughts, entry)
+    if "published" in entry:
+        demo.add(at(entry["published"]), publish_answers, entry)
+
+
+def schedule_strategy(demo: Demo, plan: Entry) -> None:
+    """Add a strategy from its draft to its review, and how far its actions are."""
+    at = demo.calendar.at
     demo.add(at(plan["begun"]), write_strategy, plan)
-    demo.add(at(plan["proposed"]), propose_strategy)
-    demo.add(at(plan["adopted"]), adopt_strategy)
+    demo.add(at(plan["proposed"]), propose_strategy, plan)
+    demo.add(at(plan["adopted"]), adopt_strategy, plan)
     for aim in plan["aim"]:
         for action in aim["action"]:
             for reading in action["readings"]:
@@ -151,15 +162,19 @@ def action_by_key(key: str) -> StrategyAction:
 
 
 def write_strategy(demo: Demo, plan: Entry, *, now: datetime) -> None:
-    """Write the draft of the strategy."""
+    """Write the draft of a strategy, without the aims of the one before."""
     actor, year = demo.actor(OFFICE, now=now), now.year + 1
     terms = strategies.StrategyTerms(
         **texts(plan, "title", "text"),
         first_year=year,
-        last_year=year + YEARS - 1,
+        last_year=year + plan["years"] - 1,
         audience=GovernanceAudience.EVERYBODY,
     )
     strategy = strategies.begin_strategy(terms, actor=actor, now=now)
+    db.session.flush()
+    for copied in list(strategy.aims):
+        strategies.remove_aim(copied, actor=actor, now=now)
+    db.session.expire(strategy, ["aims"])
     for place, aim in enumerate(plan["aim"], start=1):
         words = strategies.AimTerms(**texts(aim, "title", "text"), position=place)
         row = strategies.add_aim(strategy, words, actor=actor, now=now)
@@ -181,30 +196,35 @@ def action_terms(demo: Demo, action: Entry, position: int) -> strategies.ActionT
     )
 
 
-def propose_strategy(demo: Demo, *, now: datetime) -> None:
+def strategy_of(plan: Entry) -> Strategy:
+    """Return the strategy of an entry."""
+    return one(Strategy, title_en=plan["title_en"])
+
+
+def propose_strategy(demo: Demo, plan: Entry, *, now: datetime) -> None:
     """Let members read the draft."""
-    strategy = one(Strategy, number=1)
+    strategy = strategy_of(plan)
     db.session.expire(strategy)
     strategies.propose(strategy, actor=demo.actor(OFFICE, now=now), now=now)
 
 
-def adopt_strategy(demo: Demo, *, now: datetime) -> None:
+def adopt_strategy(demo: Demo, plan: Entry, *, now: datetime) -> None:
     """Enter that the board adopted it at its meeting."""
-    resolution = one(Resolution, title=title_in_both(find_item("strategy")))
+    resolution = one(Resolution, title=title_in_both(find_item(plan["item"])))
     actor = demo.actor(OFFICE, now=now)
-    strategies.adopt(one(Strategy, number=1), resolution, actor=actor, now=now)
+    strategies.adopt(strategy_of(plan), resolution, actor=actor, now=now)
 
 
 def update_action(demo: Demo, action: Entry, reading: list[Any], *, now: datetime) -> None:
     """Let its owner tell how far an action is."""
-    row, (_day, value, note) = action_by_key(action["key"]), reading
+    row, (_day, value, note) = one(StrategyAction, title_en=action["title_en"]), reading
     actor = demo.actor(action["owner"], now=now)
     strategies.update_action(row, value * 100, read_on=now.date(), note=note, actor=actor, now=now)
 
 
 def write_review(demo: Demo, plan: Entry, *, now: datetime) -> None:
     """Say what the year brought."""
-    strategy, actor = one(Strategy, number=1), demo.actor(OFFICE, now=now)
+    strategy, actor = strategy_of(plan), demo.actor(OFFICE, now=now)
     strategies.write_review(
         strategy, now.year, **texts(plan["review"], "text"), actor=actor, now=now
     )

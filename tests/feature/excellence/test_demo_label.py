@@ -10,7 +10,7 @@ from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.queries import certificates, packs
 from portal.excellence.indicators.queries.records import documented_codes
 from portal.extensions import db
-from portal.models import Assessment, AssessmentState, StoredFile
+from portal.models import Assessment, AssessmentPack, AssessmentState, StoredFile
 from portal.platform.auth.who import actor_of
 from portal.web.files import OWNERS
 from tests.support.demo_portal import NOW
@@ -41,7 +41,7 @@ def test_two_experts_scored_commented_and_got_answers(demo_app):
 def test_the_label_was_won_and_its_certificate_holds(demo_app):
     won = assessment(AssessmentState.PASSED)
     assert (won.points, len(packs.frozen_values(won))) == (114, 31)
-    assert len(queries.documents(won)) == 2
+    assert len(queries.documents(won)) == 6
     assert documented_codes(NOW.date()) == {"2.3", "3.1"}
     assert 14 <= (won.visit_starts_at - won.frozen_at).days <= 21
     assert [(task.recommended, bool(task.done_at)) for task in queries.tasks(won)] == [
@@ -51,6 +51,18 @@ def test_the_label_was_won_and_its_certificate_holds(demo_app):
         "Cluster Excellence Gold", date(2027, 4, 5),
     )  # fmt: skip
     assert certificates.displayed_assessment(NOW.date(), on_home=False) is won
+
+
+def test_frozen_values_have_their_lists_and_documents_stand_for_what_was_kept_elsewhere(demo_app):
+    questions = db.session.scalars(select(AssessmentPack.content)).one()["questions"]
+    live = {each["code"]: each for each in questions if each["calculation"]}
+    assert len(live) == 23
+    elsewhere = {code for code, each in live.items() if not each["value"]}
+    assert elsewhere == {"2.10", "4.8", "4.12", "5.2"}
+    for code, each in live.items():
+        assert each["documents"] if code in elsewhere else each["listed"]["counted"], code
+    # An expert asks why one of fifteen has not signed.
+    assert (live["1.1"]["value"], live["1.1"]["listed"]["totals"]) == (93_33, [14, 1])
 
 
 def test_its_renewal_is_under_way_and_the_experts_come_before_it_ends(demo_app):

@@ -62,7 +62,7 @@ def test_bodies_meet_resolve_and_have_something_waiting(demo_app):
     ]
     of_board = select(BodyMeeting.state).join(Body).where(Body.kind == BodyKind.BOARD)
     states = db.session.scalars(of_board.order_by(BodyMeeting.starts_at)).all()
-    assert states == [*["approved"] * 4, "minuted", "called"]
+    assert states == [*["approved"] * 6, "minuted", "called"]
     [annual] = every(BodyMeeting, BodyMeeting.body.has(kind=BodyKind.ASSEMBLY))
     assert (annual.state, annual.starts_at > NOW) == ("called", True)
     assert sorted(row.state for row in every(FollowUp)) == [*["done"] * 3, *["open"] * 3]
@@ -74,8 +74,9 @@ def test_bodies_meet_resolve_and_have_something_waiting(demo_app):
 
 
 def test_members_were_heard_before_the_strategy_and_are_asked_again(demo_app):
-    first, second = sorted(every(Consultation), key=lambda row: row.opens_on)
-    [strategy] = every(Strategy)
+    _earlier, first, second = sorted(every(Consultation), key=lambda row: row.opens_on)
+    former, strategy = sorted(every(Strategy), key=lambda row: row.number)
+    assert (former.state, former.last_year + 1) == ("replaced", strategy.first_year)
     assert (first.state, strategy.state, second.state) == ("answered", "adopted", "published")
     assert first.closes_on < strategy.resolution.decided_on < second.opens_on
     assert (

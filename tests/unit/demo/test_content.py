@@ -13,7 +13,7 @@ FILES = [
     "cluster", "people", "programmes", "calls", "pages", "membership_applications", "benefits",
     "privacy", "reviews", "aid", "follow_up", "figures", "mentors", "bodies", "meetings",
     "initiatives", "strategy", "votes", "label", "assessments", "report", "change_requests",
-    "forms/incubator", "forms/accelerator", "forms/lab", "forms/pilot",
+    "first_strategy", "forms/incubator", "forms/accelerator", "forms/lab", "forms/pilot",
     "cohorts/naust-4", "cohorts/naust-5", "cohorts/medvind-5", "cohorts/langfart-1",
     "applications/lab-1", "applications/medvind-5", "applications/medvind-6",
     "applications/naust-4", "applications/naust-5-a", "applications/naust-5-b",
