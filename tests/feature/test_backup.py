@@ -27,12 +27,14 @@ from portal.models import (
     MailState,
     OutgoingMail,
     Person,
+    PersonState,
     SearchDocument,
 )
 from portal.platform import file_store, files
 from portal.search.queries import matches
 from tests import factories
 from tests.support.databases import settings, temporary_database
+from tests.support.erasure import erase
 from tests.support.file_store import KEYS
 
 #: For what is about rows; what is about the archive or the files is the same on either.
@@ -442,3 +444,29 @@ def test_the_search_is_rebuilt_for_an_archive_of_an_earlier_version(opened, data
     ):
         run(opened("sqlite", bare=True), "restore", data / "released/abc18f9/backup.tar.gz")
     rebuild.assert_called_once()
+
+
+@both_databases
+def test_replacing_names_who_was_erased_blocked_or_lost_a_role_since(lived_in, tmp_path):
+    file = tmp_path / "backup.tar.gz"
+    with lived_in.app_context():
+        engine = db.engine
+    with Session(engine) as session, factories.filling(session):
+        erased, blocked = (factories.Person(email=f"{name}@a.example") for name in ("eva", "per"))
+        grant = factories.StaffGrant(person__email="kari@a.example")
+        role = factories.Affiliation(person__email="ola@a.example")
+        factories.Person(state=PersonState.BLOCKED)  # in the backup too
+        session.commit()
+        run(lived_in, "backup", file)
+        blocked.state = PersonState.BLOCKED
+        grant.ends_at = role.ends_at = factories.base.days(0)
+        factories.Person(state=PersonState.BLOCKED)  # not in the backup at all
+        erase(lived_in, session, erased)
+    assert run(lived_in, "restore", file, "--replace").splitlines()[:-1] == [
+        "The restore undid the following. Do it again before you let others in:",
+        "  erased: eva@a.example",
+        "  blocked: per@a.example",
+        "  staff role ended or changed: kari@a.example",
+        "  role in an organisation ended or changed: ola@a.example",
+    ]
+    assert "undid" not in run(lived_in, "restore", file, "--replace")

@@ -6,7 +6,7 @@ restored on PostgreSQL and the other way round.
 
 import signal
 import sqlite3
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from pathlib import Path
 
@@ -16,7 +16,7 @@ from flask.cli import with_appcontext
 from sqlalchemy.exc import DatabaseError
 
 from portal.cli import schema
-from portal.cli.backup import archive, load, migration, rows
+from portal.cli.backup import archive, load, migration, revocations, rows
 from portal.cli.backup.problem import Problem
 from portal.extensions import db
 from portal.platform import file_store, outages
@@ -27,6 +27,7 @@ archive_path = click.Path(dir_okay=False, path_type=Path)
 MIXED = "FILES_URL holds the instance folder or the database"
 SEPARATE = "Set it to a folder for uploaded files alone, and move those that there are into it."
 DAMAGED = "The database is damaged. Move portal.db* out of the instance folder, then restore."
+UNDONE = "The restore undid the following. Do it again before you let others in:"
 AMONG_FILES = "The archive lies among the uploaded files"
 
 
@@ -67,10 +68,19 @@ def restore(file: Path, *, replace: bool) -> None:
                 load.refuse_to_overwrite(connection)
         with _tables(file, manifest) as tables:
             schema.bring_up_to_date()
+            revoked = revocations.read_revoked(engine)
             load.restore(file, manifest, tables, engine=engine, store=store, replace=replace)
+    _warn_of(list(revocations.find_undone(engine, revoked)))
     if index.is_missing() or manifest.revision != migration.newest_revision():
         index.rebuild()
     click.echo(f"Restored {_sizes(manifest)} from {file}.")
+
+
+def _warn_of(undone: Sequence[tuple[str, str]]) -> None:
+    if undone:
+        click.echo(UNDONE, err=True)
+    for kind, address in undone:
+        click.echo(f"  {kind}: {address}", err=True)
 
 
 def _lies_among_files(file: Path) -> bool:
