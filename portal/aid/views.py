@@ -25,7 +25,7 @@ from portal.aid.forms import (
 )
 from portal.aid.notices import write_notice, write_rate_of
 from portal.aid.pasted_lines import LONGEST_TEXT, SHORTENED
-from portal.aid.queries import accounts, waiting
+from portal.aid.queries import accounts, rates, waiting
 from portal.aid.queries import ledger as queries
 from portal.aid.rate_fields import RateForm
 from portal.aid.service import ledger, schemes, undertakings
@@ -391,7 +391,7 @@ def restore_scheme(scheme: AidScheme, form: Form) -> ResponseReturnValue:
 def enter_rate(form: RateForm) -> ResponseReturnValue:
     """Enter what one euro costs today, where no bank told it, or correct an earlier rate."""
     if not form.accepted:
-        return form.page("aid/rate.html")
+        return form.page("aid/rate.html", history=rates.entered_rates(request.args.get("mark")))
     rate, day, now = form.rate.euro or Decimal(0), form.quoted_on.data, request_time()
     schemes.enter_rate(rate, source=form.source.data or "", on=day, actor=current_actor(), now=now)
     if day and day < today(now=now):

@@ -37,8 +37,8 @@ NEVER_FROZEN = Sentence(
 )  # fmt: skip
 NOT_OVER = Sentence(N_("Enter the result when the visit is over."))
 FROZEN = Sentence(N_("The evidence is frozen. Nothing in it can be changed any more."))
-STILL_NEW = Sentence(
-    N_("The evidence is opened again only when the visit is postponed by weeks. The experts read it"
+STAYS_FROZEN = Sentence(
+    N_("The evidence can be opened again until two weeks before the visit. The experts read it"
        " now.")
 )  # fmt: skip
 
@@ -110,9 +110,10 @@ def is_old(assessment: Assessment, *, now: datetime) -> bool:
     return is_frozen and own_day(frozen) < own_day(starts) - FREEZE_FROM
 
 
-def not_old(assessment: Assessment, *, now: datetime) -> Sentence | None:
-    """Say why evidence that was frozen stays as it is."""
-    return None if is_old(assessment, now=now) else STILL_NEW
+def not_reopenable(assessment: Assessment, *, now: datetime) -> Sentence | None:
+    """Say why evidence that was frozen stays as it is: it could not be frozen anew in time."""
+    stays = late_to_freeze(assessment, now=now) and not is_old(assessment, now=now)
+    return STAYS_FROZEN if stays else None
 
 
 def visit_days(assessment: Assessment) -> tuple[date | None, date | None]:

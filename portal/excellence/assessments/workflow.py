@@ -13,7 +13,7 @@ ASSESSMENT: Workflow[Assessment, Actor] = Workflow(
     Move(name="freeze", label=N_("Freeze the evidence"), sources=(S.PREPARING,), target=S.FROZEN,
          may=policy.prepares, unless=rules.not_freezable),
     Move(name="reopen", label=N_("Open the evidence again"), sources=(S.FROZEN,),
-         target=S.PREPARING, may=policy.prepares, unless=rules.not_old),
+         target=S.PREPARING, may=policy.prepares, unless=rules.not_reopenable),
     Move(name="pass", label=N_("Passed"), sources=REPORTED, target=S.PASSED, may=policy.prepares,
          unless=rules.not_over),
     Move(name="fail", label=N_("Not passed"), sources=REPORTED, target=S.FAILED,

@@ -64,9 +64,12 @@ def test_a_wrong_rate_of_an_earlier_day_is_corrected_and_audited(office, session
     office.fill("aid.enter_list", {"scheme": "small", "lines": f"Fjordlyd;{day};1150;NOK;;Fair"})
     assert session.scalar(select(AidEntry.cents)) == 100_00
     lines = select(AuditEvent).filter_by(action="aid.rate_entered").order_by(AuditEvent.seq)
-    _wrong, right = session.scalars(lines)
+    wrong, right = session.scalars(lines)
     assert right.note == f"{day}: 1 EUR = 11.5 NOK (ECB)"
     assert right.actor_id
+    history = office.get("aid.enter_rate").select_one("#timeline")
+    assert [each.text for each in history.select(".said")] == [right.note, wrong.note]
+    assert right.actor_name in history.text
 
 
 @pytest.mark.parametrize("distance", [-30, 30])

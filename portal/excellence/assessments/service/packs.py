@@ -63,14 +63,14 @@ def freeze(
 
 
 def reopen(assessment: Assessment, *, actor: Actor, now: datetime) -> None:
-    """Take frozen evidence back, so that it is frozen anew for a visit that was postponed.
+    """Take frozen evidence back, to correct it or because the visit was postponed.
 
     What experts said and asked stays. What the indicators had on file was copied, and is again.
     """
     lock(assessment)
-    pack, archive = packs.pack(assessment.id, actor=actor), assessment.pack_file
     with db.session.no_autoflush:  # as above
         step = ASSESSMENT.make("reopen", assessment, actor=actor, now=now)
+        pack, archive = packs.pack(assessment.id, actor=actor), assessment.pack_file
         assessment.frozen_at = assessment.pack_file = None
     assessment.progress = 0
     documents = queries.documents(assessment)

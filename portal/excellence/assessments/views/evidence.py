@@ -55,7 +55,7 @@ def name_frozen(assessment: Assessment) -> str:
 @bp.post("/<uuid:id>/reopen")
 @allows(policy.prepares, on=queries.assessment, form=Form)
 def reopen(assessment: Assessment, form: Form) -> ResponseReturnValue:
-    """Take frozen evidence back, because the visit was postponed."""
+    """Take frozen evidence back, to correct it or because the visit was postponed."""
     service.reopen(assessment, actor=current_actor(), now=request_time())
     flash(_("The evidence is open again. Bring it up to date, then freeze it anew."))
     return redirect(url_for(".assessment", id=assessment.id))

@@ -62,6 +62,7 @@ def assessment(assessment: Assessment) -> ResponseReturnValue:
         newer=queries.newer_official_set(assessment, rules.own_day(now)),
         unready=rules.not_freezable(assessment, now=now),
         is_old=rules.is_old(assessment, now=now),
+        stays_frozen=rules.not_reopenable(assessment, now=now),
         freeze_by=starts_at and rules.last_day_to_freeze(starts_at),
     )
 

@@ -1,0 +1,63 @@
+"""Frozen evidence can be corrected while there is time to freeze it anew."""
+
+from datetime import timedelta
+from io import BytesIO
+from zipfile import ZipFile
+
+import pytest
+from sqlalchemy import select
+
+from portal.core import clock
+from portal.excellence.assessments import rules
+from portal.excellence.assessments.service import packs
+from portal.models import Assessment, AssessmentDocument, AssessmentPack, StoredFile
+from portal.platform import files
+
+
+def plan_visit(app, browser, assessment, days):
+    with app.test_request_context():
+        day = str(rules.own_day(clock.now()) + timedelta(days=days))
+    browser.fill("assessments.visit", {"first": day, "last": day}, id=assessment.id)
+
+
+@pytest.fixture
+def assessment(app, browser, session, office, indicators):
+    """An assessment on the last day to freeze it, with a document that does not belong."""
+    browser.press("assessments.index", "Begin to get ready")
+    row = session.scalars(select(Assessment)).one()
+    plan_visit(app, browser, row, 14)
+    sent = {"title": "Salaries", "file": (BytesIO(b"%PDF-1.4 salaries"), "salaries.pdf")}
+    browser.send("assessments.add_document", sent, id=row.id, position=2)
+    return row
+
+
+def freeze(app, browser, session, assessment):
+    """Freeze the evidence; return the names in its archive."""
+    browser.press("assessments.freeze", "Freeze the evidence", id=assessment.id)
+    pack_id = session.scalars(select(AssessmentPack.id)).one()
+    session.commit()
+    with app.app_context():
+        packs.make_archive(pack_id)
+        session.expire_all()
+        return " ".join(ZipFile(BytesIO(files.read(assessment.pack_file))).namelist())
+
+
+@pytest.mark.both_databases
+def test_a_wrong_file_is_taken_out(app, browser, session, assessment):
+    assert "salaries" in freeze(app, browser, session, assessment)
+    browser.press("assessments.assessment", "Open the evidence again", id=assessment.id)
+    browser.send("assessments.reopen", id=assessment.id, expect=409)
+    browser.send("assessments.remove_document", id=session.scalar(select(AssessmentDocument.id)))
+    assert "salaries" not in freeze(app, browser, session, assessment)
+    assert session.scalars(select(StoredFile.id)).all() == [assessment.pack_id]
+
+
+@pytest.mark.parametrize("days", [13, 0])
+def test_nearer_the_visit_it_stays_frozen(app, browser, session, assessment, days):
+    freeze(app, browser, session, assessment)
+    plan_visit(app, browser, assessment, days)
+    page = browser.get("assessments.assessment", id=assessment.id)
+    assert "Open the evidence again" not in page.text
+    page = browser.send("assessments.reopen", id=assessment.id, expect=409)
+    assert "until two weeks before the visit" in page.text
+    assert assessment.state == "frozen"
