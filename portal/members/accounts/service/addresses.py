@@ -54,11 +54,15 @@ def raise_refusal(reason: Sentence | None) -> None:
         raise Refused(reason)
 
 
-def claim_address(address: str, *, after: str = "", actor: Actor, now: datetime) -> None:
+def claim_address(
+    address: str, *, after: str = "", key: UUID | None = None, actor: Actor, now: datetime
+) -> None:
     """Say that another address is one's own; a letter to it proves that, and leads on.
 
     The same is written and sent for an address of somebody else: only the letter tells.
     """
+    if is_repeat(key, actor.id, address, now=now):
+        return
     person = db.session.get_one(Person, actor.id)
     mine = email_owners.addresses(person.id)
     own_addresses = frozenset(row.address for row in mine)

@@ -15,7 +15,7 @@ from portal.members.accounts.views.redirects import next_path
 from portal.members.blueprint import bp
 from portal.models import Actor, AddressClaim, EmailAddress, Person
 from portal.web.access import allows, current_actor, request_time, signed_in
-from portal.web.forms.form import Form
+from portal.web.forms.form import Form, KeyedButton
 
 
 @bp.get("/account/addresses")
@@ -27,6 +27,7 @@ def addresses() -> ResponseReturnValue:
         "members/addresses/addresses.html",
         addresses=email_owners.addresses(actor.id),
         claims=email_owners.claims(actor.id),
+        resend=KeyedButton(),
         now=request_time(),
     )
 
@@ -38,7 +39,9 @@ def add_address(form: AddressForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("members/addresses/add.html")
     actor, now = current_actor(), request_time()
-    addresses_service.claim_address(form.email.data, after=next_path(), actor=actor, now=now)
+    addresses_service.claim_address(
+        form.email.data, after=next_path(), key=form.key.data, actor=actor, now=now
+    )
     flash(_("We have sent an e-mail to %(email)s. Press its button.", email=form.email.data))
     return redirect(url_for(".addresses"))
 
@@ -60,7 +63,9 @@ def confirm_claim(claim: AddressClaim, form: Form) -> ResponseReturnValue:
 )
 def claim_again(claim: AddressClaim, form: AgainForm) -> ResponseReturnValue:
     """Send the letter once more; the one before no longer works."""
-    addresses_service.claim_address(claim.address, actor=current_actor(), now=request_time())
+    addresses_service.claim_address(
+        claim.address, key=form.key.data, actor=current_actor(), now=request_time()
+    )
     flash(_("We have sent you another e-mail. Use the newest one."))
     return redirect(url_for(".addresses"))
 

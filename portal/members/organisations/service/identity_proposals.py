@@ -81,9 +81,13 @@ def propose(
     actor: Actor,
     now: datetime,
 ) -> OrganisationProposal:
-    """Ask staff for another name, number or country. A proposal that still waits is replaced."""
+    """Ask staff for another name, number or country. Another proposal that waits is replaced."""
     if not policy.edits_organisation(actor, organisation):
         raise NotAllowed
+    lock(organisation.id)
+    waiting, asked = open_proposal(organisation), (identity, message, actor.id)
+    if waiting and (identity_of(waiting), waiting.message, waiting.proposed_by_id) == asked:
+        return waiting
     row = replace_proposal(organisation, identity, message=message, actor=actor, now=now)
     about = About(organisation_id=organisation.id)
     audit.record(MemberAction.IDENTITY_PROPOSED, row, actor=actor, now=now, about=about)
