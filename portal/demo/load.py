@@ -83,6 +83,7 @@ def load(*, password: str, now: datetime) -> None:
         db.session.add(Counter(series=DAY, value=demo.calendar.today.toordinal()))
     with clock.at(now):
         ask_registers()
+        assessments.make_archive()
 
 
 def ask_registers() -> None:

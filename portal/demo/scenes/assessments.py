@@ -19,10 +19,12 @@ from portal.extensions import db
 from portal.members.accounts.service import accounts
 from portal.models import (
     Assessment,
+    AssessmentPack,
     AssessmentScore,
     AssessmentTask,
     ExpertQuestion,
 )
+from portal.platform.database import transaction
 from portal.platform.files import Upload
 from portal.platform.newcomers import InvitedPerson
 
@@ -92,6 +94,13 @@ def freeze_evidence(demo: Demo, script: Entry, locked_hash: str, *, now: datetim
         expert.person.password_hash = locked_hash
         demo.people[entry["name"]] = expert.person.id
     packs.freeze(assessment, values=readings.work_out(now=now), actor=actor, now=now)
+
+
+def make_archive() -> None:
+    """Make the archive of the frozen evidence once the demo is stored, as the worker would."""
+    with transaction(writing=False):
+        pack_id = one(AssessmentPack).id
+    packs.make_archive(pack_id)
 
 
 def verify_expert(demo: Demo, entry: Entry, *, now: datetime) -> None:

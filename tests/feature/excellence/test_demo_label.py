@@ -2,6 +2,8 @@
 
 from collections import Counter
 from datetime import date
+from io import BytesIO
+from zipfile import ZipFile
 
 from sqlalchemy import select
 
@@ -11,6 +13,7 @@ from portal.excellence.assessments.queries import certificates, packs
 from portal.excellence.indicators.queries.records import documented_codes
 from portal.extensions import db
 from portal.models import Assessment, AssessmentPack, AssessmentState, StoredFile
+from portal.platform import files
 from portal.platform.auth.who import actor_of
 from portal.web.files import OWNERS
 from tests.support.demo_portal import NOW
@@ -63,6 +66,15 @@ def test_frozen_values_have_their_lists_and_documents_stand_for_what_was_kept_el
         assert each["documents"] if code in elsewhere else each["listed"]["counted"], code
     # An expert asks why one of fifteen has not signed.
     assert (live["1.1"]["value"], live["1.1"]["listed"]["totals"]) == (93_33, [14, 1])
+
+
+def test_its_archive_has_the_lists_and_the_documents(demo_app):
+    archive = ZipFile(BytesIO(files.read(assessment(AssessmentState.PASSED).pack_file)))
+    names = archive.namelist()
+    assert "index.html" in names
+    assert sum(name.startswith("documents/") for name in names) == 6
+    page = next(name for name in names if "personal-contact" in name)
+    assert "Byfjord Tidende" in archive.read(page).decode()
 
 
 def test_its_renewal_is_under_way_and_the_experts_come_before_it_ends(demo_app):
