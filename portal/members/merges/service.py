@@ -90,6 +90,11 @@ def count_anew(row: MergeRecord, *, now: datetime) -> bool:
     return True
 
 
+def has_changed(row: MergeRecord, seen_version: int | None) -> bool:
+    """Tell whether a proposal that waits has changed since the version that somebody read."""
+    return row.state is MergeState.PROPOSED and seen_version not in (None, row.version)
+
+
 def approve(row: MergeRecord, *, actor: Actor, now: datetime) -> bool:
     """Bring the two together, at once and all of it; return whether that is done.
 

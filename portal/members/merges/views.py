@@ -14,7 +14,7 @@ from portal.members.merges.forms import KeepApartForm, MergeOrganisationForm, Me
 from portal.members.merges.preview import T, moving_rows, sentences
 from portal.members.merges.workflow import MERGE
 from portal.members.organisations.queries import organisations
-from portal.models import MergeRecord, MergeState, Organisation, Person
+from portal.models import MergeRecord, Organisation, Person
 from portal.models.members.merges import have_own_numbers
 from portal.platform import audit
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
@@ -84,9 +84,8 @@ def show_merge(row: MergeRecord, form: KeepApartForm) -> ResponseReturnValue:
 @allows(policy.approves, on=queries.merge, form=Form, fresh=True)
 def approve_merge(row: MergeRecord, form: Form) -> ResponseReturnValue:
     """Bring the two together."""
-    seen = request.form.get("version", row.version, type=int)
-    is_unread = row.state is MergeState.PROPOSED and seen != row.version
-    if service.count_anew(row, now=request_time()) or is_unread:
+    seen_version = request.form.get("version", type=int)
+    if service.count_anew(row, now=request_time()) or service.has_changed(row, seen_version):
         flash(_("The two have changed since this was proposed. Read it once more."), "warning")
         return redirect(url_for(".merge", id=row.id))
     before = row.proposed_by
