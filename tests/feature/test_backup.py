@@ -463,7 +463,7 @@ def test_replacing_names_who_was_erased_blocked_or_lost_a_role_since(lived_in, t
         factories.Person(state=PersonState.BLOCKED)  # not in the backup at all
         erase(lived_in, session, erased)
     assert run(lived_in, "restore", file, "--replace").splitlines()[:-1] == [
-        "The restore undid the following. Do it again before you let others in:",
+        "The restore undid these changes. Make them again before you let others in:",
         "  erased: eva@a.example",
         "  blocked: per@a.example",
         "  staff role ended or changed: kari@a.example",

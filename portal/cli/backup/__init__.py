@@ -27,7 +27,7 @@ archive_path = click.Path(dir_okay=False, path_type=Path)
 MIXED = "FILES_URL holds the instance folder or the database"
 SEPARATE = "Set it to a folder for uploaded files alone, and move those that there are into it."
 DAMAGED = "The database is damaged. Move portal.db* out of the instance folder, then restore."
-UNDONE = "The restore undid the following. Do it again before you let others in:"
+UNDONE = "The restore undid these changes. Make them again before you let others in:"
 AMONG_FILES = "The archive lies among the uploaded files"
 
 
