@@ -36,7 +36,7 @@ NEVER_FROZEN = Sentence(
        " days that are not over, and freeze it first.")
 )  # fmt: skip
 NOT_OVER = Sentence(N_("Enter the result when the visit is over."))
-FROZEN = Sentence(N_("The evidence is frozen. Nothing in it can be changed any more."))
+FROZEN = Sentence(N_("The evidence is frozen, so nothing in it can be changed."))
 STAYS_FROZEN = Sentence(
     N_("The evidence can be opened again until two weeks before the visit. The experts read it"
        " now.")

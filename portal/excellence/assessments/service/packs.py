@@ -43,7 +43,7 @@ def freeze(
     actor: Actor,
     now: datetime,
 ) -> AssessmentPack:
-    """Freeze the evidence as it is now, with `values` of this moment: it never changes again."""
+    """Freeze the evidence as it is now, with `values` of this moment. A pack is never edited."""
     lock(assessment)
     with db.session.no_autoflush:  # constraints hold only once all is set
         ASSESSMENT.make("freeze", assessment, actor=actor, now=now)

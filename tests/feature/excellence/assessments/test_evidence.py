@@ -307,6 +307,8 @@ def test_evidence_is_frozen_anew_when_the_visit_is_postponed(
     filed(app, office, indicators[2].code)
     browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
     work_off(app)
+    ready.visit_starts_at = days(10)
+    browser.send("assessments.reopen", id=ready.id, expect=409)
     later = {"first": f"{days(90):%Y-%m-%d}", "last": f"{days(91):%Y-%m-%d}"}
     browser.fill("assessments.visit", later, id=ready.id)
     page = browser.get("assessments.assessment", id=ready.id)
