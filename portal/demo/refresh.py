@@ -47,7 +47,8 @@ REAL_TIME_TABLES = {
 FUTURE_COLUMNS = {
     "opens_at", "closes_at", "expires_at", "offer_expires_at", "promised_at", "answer_by", "due_at",
     "event.starts_at", "event.ends_at", "event.previous_starts_at", "cohort_session.starts_at",
-    "mentor_session.starts_at",
+    "mentor_session.starts_at", "body_meeting.starts_at", "interview_time.starts_at",
+    "body_seat.ends_at", "reviews_due_at", "accounts_due_at", "group_due_at", "offers_end_at",
     "registration_opens_at", "registration_closes_at", "visit_starts_at", "visit_ends_at",
 }  # fmt: skip
 #: Columns that lie in the future where an article is scheduled for publication.

@@ -10,10 +10,11 @@ from sqlalchemy import func, select
 from sqlalchemy.exc import DBAPIError
 
 from portal.core.errors import Refused
-from portal.demo.refresh import refresh
+from portal.demo.refresh import REAL_TIME_TABLES, refresh
 from portal.extensions import db
 from portal.models import (
     AuditEvent,
+    Base,
     BudgetLine,
     Call,
     CallState,
@@ -25,6 +26,7 @@ from portal.models import (
     Strategy,
     StrategyReview,
 )
+from portal.models.base import Moment
 from tests.support.demo_portal import NOW, DemoPortal
 
 
@@ -104,6 +106,28 @@ def test_refreshing_by_exactly_a_year_meets_no_period_of_the_same_membership(
             moved = [tuple(each + days // 365 for each in row) for row in years]
             assert sorted(db.session.execute(of_strategy)) == moved
             db.session.rollback()
+
+
+def count_ahead(now: datetime) -> dict[str, int]:
+    """Count the moments that lie ahead in each column; fairs keep their month instead."""
+    return {
+        str(column): db.session.scalar(select(func.count()).where(column > now))
+        for table in Base.metadata.sorted_tables
+        if table.name not in REAL_TIME_TABLES | {"event"}
+        for column in table.columns
+        if isinstance(column.type, Moment)
+    }
+
+
+def test_what_lay_ahead_lies_ahead_however_late_the_demo_is_refreshed(
+    demo_portal: DemoPortal, server: str | None, tmp_path: Path
+) -> None:
+    with demo_portal.copy(server, tmp_path) as database, database.app.app_context():
+        before, later = count_ahead(NOW), NOW + timedelta(days=3650)
+        assert before["body_seat.ends_at"] > 0
+        db.session.rollback()
+        refresh(now=later)
+        assert count_ahead(later) == before
 
 
 def test_a_portal_that_is_no_demo_keeps_its_dates(app: Flask, session: object) -> None:
