@@ -257,7 +257,9 @@ def time_limits(app, session, dialect):
 
 
 @pytest.mark.on_postgresql
-def test_postgresql_compiles_no_statement(app):
+def test_postgresql_compiles_no_statement(app, server):
+    if server is None:
+        pytest.skip("SQLite has no such setting")
     with app.app_context():
         assert db.session.connection().exec_driver_sql("SHOW jit").scalar() == "off"
 
