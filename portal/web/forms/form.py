@@ -46,8 +46,8 @@ class ShortSelect(Select):  # type: ignore[misc]  # WTForms has no type hints
 NOT_OFFERED = _("Choose from what is offered now. The list may have changed.")
 #: Their answers are the same, or what they changed is not asked here.
 SAVED_MEANWHILE = _(
-    "Somebody else saved this while you were writing. No answer here differs from theirs. Send it"
-    " once more if it is still right."
+    "Somebody else saved this while you were writing, or you pressed twice. No answer here differs"
+    " from theirs. Send it once more if it is still right."
 )
 #: Stands for what the browser sent, which a form reads unless it is given something else.
 SENT = object()
