@@ -8,6 +8,7 @@ from flask_babel import gettext as _
 
 from portal.models import Person
 from portal.platform.mail import is_unreachable
+from portal.platform.newcomers import names_not_reached
 from portal.platform.organisations import people_who_bind
 from portal.web.access import request_time
 
@@ -24,6 +25,13 @@ def flash_read_by(readers: Sequence[Person | str], text: str) -> None:
         flash(text, "good")
     else:
         flash(_("Saved. Our letters reach nobody at the company, so tell it yourself."), "warning")
+
+
+def flash_people_told(addresses: Sequence[str], text: str) -> None:
+    """Say that the owners of some addresses are told, or name those who get no letter."""
+    unreached = names_not_reached(addresses)
+    flash(_("Saved.") if unreached else text, "good")
+    warn_of_unreached(unreached)
 
 
 def warn_of_unreached(names: Sequence[str]) -> None:

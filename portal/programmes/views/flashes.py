@@ -1,10 +1,16 @@
 """The message after a deed that a company is written to about."""
 
-from portal.models import Application, Mentoring
+from collections.abc import Sequence
+
+from flask import flash
+from flask_babel import gettext as _
+
+from portal.models import Application, Mentor, Mentoring, MentorSession, Person
+from portal.platform.newcomers import names_not_reached
 from portal.programmes.queries.applications import applicants_to_notify
-from portal.programmes.queries.mentor_people import people_of_mentoring
-from portal.web.access import request_time
-from portal.web.flashes import flash_read_by
+from portal.programmes.queries.mentor_people import people_of_company, people_of_mentoring
+from portal.web.access import current_actor, request_time
+from portal.web.flashes import flash_read_by, warn_of_unreached
 
 
 def flash_applicant_told(application: Application, text: str) -> None:
@@ -13,6 +19,24 @@ def flash_applicant_told(application: Application, text: str) -> None:
 
 
 def flash_both_told(mentoring: Mentoring, text: str) -> None:
-    """Say that a mentor and a company are told, or that nobody at the company gets the letter."""
+    """Say that a mentor and a company are told, or which of them gets no letter."""
     both = people_of_mentoring(mentoring, now=request_time())
-    flash_read_by([each for each in both if each.id != mentoring.mentor.person_id], text)
+    company = [each for each in both if each.id != mentoring.mentor.person_id]
+    flash_sides_told(mentoring.mentor, company, text)
+
+
+def flash_told_of_session(session: MentorSession, text: str) -> None:
+    """Say that both sides of a session are told, or which of them gets no letter."""
+    flash_sides_told(session.mentor, people_of_company(session, now=request_time()), text)
+
+
+def flash_sides_told(mentor: Mentor, company: Sequence[Person], text: str) -> None:
+    """Say that a mentor and a company's people are told. The side that acts knows anyway."""
+    actor = current_actor()
+    unreached = [] if mentor.person_id == actor.id else names_not_reached([mentor.person.email])
+    outcome = _("Saved.") if unreached else text
+    if any(each.id == actor.id for each in company):
+        flash(outcome, "good")
+    else:
+        flash_read_by(company, outcome)
+    warn_of_unreached(unreached)

@@ -25,6 +25,7 @@ from portal.programmes.rules import mentor_sessions as rules
 from portal.programmes.rules.mentor_sessions import not_reported_by_both
 from portal.programmes.service import mentor_reports
 from portal.programmes.service import mentor_sessions as service
+from portal.programmes.views.flashes import flash_told_of_session
 from portal.programmes.views.mentors import bp
 from portal.programmes.workflow import MENTOR_SESSION
 from portal.web.access import allows, current_actor, request_time, sees
@@ -105,7 +106,7 @@ def book(session: MentorSession, form: BookForm) -> ResponseReturnValue:
         return form.page(page, session=session, own=own, spent=spent)
     actor, topic = current_actor(), form.topic.data or ""
     service.book(session, form.chosen_id, topic=topic, actor=actor, now=request_time())
-    flash(_("Booked. You get an e-mail with an entry for your calendar."), "good")
+    flash_told_of_session(session, _("Booked. You get an e-mail with an entry for your calendar."))
     return redirect_to_session(session)
 
 
@@ -131,7 +132,7 @@ def move(session: MentorSession, form: MoveSessionForm) -> ResponseReturnValue:
         "now": request_time(),
     }
     if service.move(session, form.appointment(), **arguments):
-        flash(_("Moved. Both sides get an e-mail, and calendars follow."), "good")
+        flash_told_of_session(session, _("Moved. Both sides get an e-mail, and calendars follow."))
     return redirect_to_session(session)
 
 
@@ -145,8 +146,10 @@ def cancel(session: MentorSession, form: CancelSessionForm) -> ResponseReturnVal
         return form.page("programmes/mentors/cancel.html", session=session, closed=closed)
     actor, reason, reopen = current_actor(), form.reason.data or "", form.reopens(session)
     service.cancel(session, reason=reason, reopen=reopen, actor=actor, now=request_time())
-    notified = session.starts_at > request_time()
-    flash(_("Cancelled. The other side is told.") if notified else _("The time is taken back."))
+    if session.starts_at > request_time():
+        flash_told_of_session(session, _("Cancelled. The other side is told."))
+    else:
+        flash(_("The time is taken back."))
     return redirect_to_session(session)
 
 
@@ -210,7 +213,7 @@ def settle(session: MentorSession, form: DisputeForm) -> ResponseReturnValue:
         session, counts, reason=reason, minutes=form.minutes.data, version=version,
         actor=actor, now=now,
     )  # fmt: skip
-    flash(_("Saved. Both sides are told."), "good")
+    flash_told_of_session(session, _("Saved. Both sides are told."))
     return redirect_to_session(session)
 
 

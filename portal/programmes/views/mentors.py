@@ -20,6 +20,7 @@ from portal.programmes.queries import mentors as queries
 from portal.programmes.queries.desk import own_participations
 from portal.programmes.service import mentors as service
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
+from portal.web.flashes import flash_people_told
 
 bp = Blueprint("mentors", __name__, url_prefix="/mentors")
 
@@ -66,7 +67,7 @@ def invite(form: InviteMentorForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("programmes/mentors/invite.html")
     service.invite(form.invitee(), key=form.key.data, actor=current_actor(), now=request_time())
-    flash(_("Asked. They answer with a link in the letter."), "good")
+    flash_people_told([form.invitee().email], _("Asked. They answer with a link in the letter."))
     return redirect(url_for(".index"))
 
 

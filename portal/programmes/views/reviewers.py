@@ -22,6 +22,7 @@ from portal.programmes.service import reviewers as service
 from portal.programmes.views.blueprint import bp
 from portal.programmes.workflow import CONFLICT
 from portal.web.access import allows, current_actor, request_time
+from portal.web.flashes import flash_people_told
 
 
 @bp.route("/manage/stages/<uuid:id>/reviewers", methods=["GET", "POST"])
@@ -57,8 +58,9 @@ def invite_reviewers(stage: CallStage, invited: Mapping[str, Sequence[InvitedPer
         for field, people in invited.items()
         for address in service.invite_together(stage, people, field=field, actor=actor, now=now)
     ]
-    if len(before) < sum(map(len, invited.values())):
-        flash(_("Asked. They answer with a link in the letter."), "good")
+    addresses = [each.email for people in invited.values() for each in people]
+    if len(before) < len(addresses):
+        flash_people_told(addresses, _("Asked. They answer with a link in the letter."))
     if before:
         names = translate_sentence(list_names(before))
         flash(_("Asked before, so not again: %(names)s.", names=names), "info")

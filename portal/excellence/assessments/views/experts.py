@@ -12,6 +12,7 @@ from portal.excellence.assessments.service import experts as service
 from portal.excellence.assessments.views.blueprint import bp
 from portal.models import Assessment, AssessmentExpert, ExpertQuestion
 from portal.web.access import allows, current_actor, request_time
+from portal.web.flashes import flash_people_told
 from portal.web.forms.form import Form
 from portal.web.forms.newcomers import InvitationForm
 
@@ -26,7 +27,7 @@ def invite_expert(assessment: Assessment, form: InvitationForm) -> ResponseRetur
             "excellence/assessments/invite_expert.html", assessment=assessment, closed=closed
         )
     service.invite(assessment, form.invitee(), actor=current_actor(), now=request_time())
-    flash(_("The expert has a letter with the way in."), "good")
+    flash_people_told([form.invitee().email], _("The expert has a letter with the way in."))
     return redirect(url_for(".assessment", id=assessment.id))
 
 

@@ -12,6 +12,7 @@ from portal.governance.bodies.service import applications as service
 from portal.governance.bodies.workflow import SEAT_REQUEST
 from portal.models import Body, BodySeat, SeatRequest
 from portal.web.access import allows, current_actor, request_time
+from portal.web.flashes import flash_people_told
 
 
 @bp.route("/boards/<slug>/join", methods=["GET", "POST"])
@@ -34,7 +35,8 @@ def join_body(body: Body, form: JoinForm) -> ResponseReturnValue:
 def accept_request(request: SeatRequest) -> ResponseReturnValue:
     """Give somebody the seat that they asked for."""
     seat = service.accept(request, actor=current_actor(), now=request_time())
-    flash(_("%(name)s has a seat, and gets a letter about it.", name=seat.person.name), "good")
+    text = _("%(name)s has a seat, and gets a letter about it.", name=seat.person.name)
+    flash_people_told([seat.person.email], text)
     return redirect(url_for(".body", slug=request.body.slug))
 
 

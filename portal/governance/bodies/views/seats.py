@@ -15,6 +15,7 @@ from portal.governance.bodies.service.deputies import continuations
 from portal.models import Body, BodySeat
 from portal.platform.language import translate_sentence
 from portal.web.access import allows, current_actor, request_time
+from portal.web.flashes import flash_people_told
 
 
 @bp.route("/boards/<slug>/appoint", methods=["GET", "POST"])
@@ -59,9 +60,10 @@ def flash_new(seat: BodySeat) -> None:
     name = seat.person.name
     if is_past(seat, now=request_time()):
         said = _("The term of %(name)s is entered. It is over, so there is no letter.", name=name)
+        flash(said, "good")
     else:
         said = _("%(name)s has a seat, and gets a letter about it.", name=name)
-    flash(said, "good")
+        flash_people_told([seat.person.email], said)
 
 
 @bp.post("/boards/seats/<uuid:id>/end")

@@ -14,6 +14,7 @@ from portal.members.blueprint import bp
 from portal.models import Person, StaffGrant, StaffRole
 from portal.platform import audit
 from portal.web.access import allows, current_actor, request_time, signed_in
+from portal.web.flashes import flash_people_told
 from portal.web.forms.form import Form
 
 
@@ -44,7 +45,8 @@ def invite_staff(form: InviteStaffForm) -> ResponseReturnValue:
     person = staff_roles.invite(
         form.invitee(), form.role.data, key=form.key.data, actor=actor, now=now
     )
-    flash(_("The role is given, and %(name)s gets an e-mail.", name=person.name))
+    text = _("The role is given, and %(name)s gets an e-mail.", name=person.name)
+    flash_people_told([person.email], text)
     return redirect(url_for(".staff_person", id=person.id))
 
 

@@ -1,0 +1,123 @@
+"""No page says that somebody is told whose letters are known to come back."""
+
+import pytest
+
+from portal.models import CohortState, EmailAddress, ParticipationState
+from tests.factories.base import days
+
+pytestmark = pytest.mark.both_databases
+
+NOT_OLA = "Our letters to Ola Berg come back, so tell them yourself."
+NOT_THE_COMPANY = "Our letters reach nobody at the company"
+
+
+@pytest.fixture
+def ola(make):
+    return make.Person(name="Ola Berg")
+
+
+@pytest.fixture
+def office(browser, make):
+    browser.sign_in(make.staff("administrator"))
+    return browser
+
+
+@pytest.fixture
+def booked(make, ola):
+    company = make.Organisation()
+    cohort = make.Cohort(
+        held=1, state=CohortState.RUNNING, starts_on=days(-60).date(), ends_on=days(90).date()
+    )
+    place = make.Participation(
+        cohort=cohort,
+        organisation=company,
+        state=ParticipationState.ACTIVE,
+        responsible=make.colleague(company, "representative"),
+    )
+    return make.MentorSession(booked=True, mentor=make.Mentor(person=ola), participation=place)
+
+
+def next_page(browser) -> str:
+    return browser.open("GET", browser.response.location).text
+
+
+TASKS = {
+    "mentors.invite": (lambda make: {}, {}, "a link in the letter"),
+    "members.invite_staff": (lambda make: {}, {"role": "editor"}, "gets an e-mail"),
+    "governance.appoint": (lambda make: {"slug": make.Body().slug}, {}, "gets a letter"),
+    "assessments.invite_expert": (
+        lambda make: {"id": make.Assessment(visit_starts_at=days(20), visit_ends_at=days(22)).id},
+        {},
+        "has a letter",
+    ),
+    "initiatives.add_person": (
+        lambda make: {"slug": make.Initiative().slug},
+        {"role": "expert"},
+        "We have written",
+    ),
+}
+
+
+@pytest.mark.parametrize("endpoint", TASKS)
+def test_whoever_gives_a_task_reads_whether_its_letter_goes(office, make, ola, bounce, endpoint):
+    make_address, answers, promise = TASKS[endpoint]
+    address = make_address(make)
+    bounce(ola)
+    for person in (ola, make.Person()):
+        office.fill(endpoint, answers | {"email": person.email}, **address)
+        text = next_page(office)
+        assert (NOT_OLA in text, promise in text) == (person is ola, person is not ola)
+
+
+def test_a_reviewer_who_is_asked_by_a_second_address_is_named(office, session, make, ola, bounce):
+    bounce(ola)
+    second = {"address": "ola@home.example", "domain": "home.example", "verified_at": days(0)}
+    session.add(EmailAddress(person_id=ola.id, is_primary=False, **second))
+    people = f"{make.Person().email}\nola@home.example"
+    office.fill("programmes.reviewers", {"people": people}, id=make.CallStage().id)
+    assert NOT_OLA in next_page(office)
+
+
+@pytest.mark.parametrize(
+    ("who", "unreached", "said"),
+    [
+        ("founder", "mentor", NOT_OLA),
+        ("mentor", "founder", NOT_THE_COMPANY),
+        ("founder", "founder", "The other side is told."),
+        ("mentor", "mentor", "The other side is told."),
+    ],
+)
+def test_who_cancels_a_time_reads_of_the_other_side(
+    browser, booked, ola, bounce, who, unreached, said
+):
+    people = {"mentor": ola, "founder": booked.participation.responsible}
+    bounce(people[unreached])
+    browser.sign_in(people[who])
+    browser.fill("mentors.cancel", {"reason": "We are ill."}, id=booked.id)
+    text = next_page(browser)
+    assert said in text
+    assert ("Our letters" in text) != ("The other side is told." in text)
+
+
+def test_staff_who_move_a_time_read_of_both_sides(office, booked, ola, bounce):
+    bounce(ola)
+    bounce(booked.participation.responsible)
+    office.fill("mentors.move", {"place": "The studio"}, id=booked.id)
+    text = next_page(office)
+    assert NOT_OLA in text
+    assert NOT_THE_COMPANY in text
+
+
+def test_who_books_reads_that_the_mentor_is_not_reached(browser, make, booked, ola, bounce):
+    free = make.MentorSession(mentor=booked.mentor, starts_at=days(9))
+    bounce(ola)
+    browser.sign_in(booked.participation.responsible)
+    browser.fill("mentors.book", {"topic": "Prices"}, id=free.id)
+    assert NOT_OLA in next_page(browser)
+
+
+def test_staff_who_end_a_mentoring_read_of_the_mentor(office, make, booked, ola, bounce):
+    mentoring = make.Mentoring(mentor=booked.mentor, participation=booked.participation)
+    bounce(ola)
+    office.send("mentors.end_mentoring", id=mentoring.id)
+    assert NOT_OLA in next_page(office)
