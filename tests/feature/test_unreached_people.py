@@ -1,4 +1,4 @@
-"""No page says that somebody is told whose letters are known to come back."""
+"""Whoever invites somebody, or arranges time with a mentor, reads whose letters come back."""
 
 import pytest
 

@@ -29,9 +29,11 @@ from portal.models import (
     MemberAttendance,
     Membership,
     Organisation,
+    Person,
     Presence,
     ResultRow,
 )
+from portal.models.members.addresses import is_reachable
 from portal.platform import language
 from portal.platform.names import are_called
 from portal.platform.paging import Order, PageOfRows, page
@@ -288,3 +290,9 @@ def quorum_of(meeting: BodyMeeting, there: int) -> Quorum:
 def day_of(meeting: BodyMeeting) -> date:
     """Return the day of a meeting where the cluster is."""
     return language.day_of(meeting.starts_at, language.zone())
+
+
+def count_unreached(meeting: BodyMeeting, *, now: datetime) -> int:
+    """Count the people in a meeting's body whose letters are known to come back."""
+    people = select_people(meeting.body, now=now).where(~is_reachable())
+    return db.session.scalars(people.with_only_columns(func.count(Person.id))).one()

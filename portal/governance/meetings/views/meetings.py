@@ -21,6 +21,7 @@ from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries import members as member_queries
 from portal.governance.meetings.queries import written_procedures as written_queries
 from portal.governance.meetings.service import meetings as service
+from portal.governance.meetings.views.flashes import warn_of_unreached_invitees
 from portal.governance.meetings.workflow import MEETING
 from portal.models import Body, BodyMeeting
 from portal.web.access import allows, current_actor, request_time, sees
@@ -120,6 +121,7 @@ def edit_meeting(meeting: BodyMeeting, form: EditMeetingForm) -> ResponseReturnV
     version, actor, now = form.edited_version.data, current_actor(), request_time()
     service.edit(meeting, form.facts(), version=version, **form.words(), actor=actor, now=now)
     flash(_("Saved."), "good")
+    warn_of_unreached_invitees(meeting)
     return redirect_to_meeting(meeting)
 
 
@@ -136,6 +138,7 @@ def call_meeting(meeting: BodyMeeting, form: CallForm) -> ResponseReturnValue:
         return form.page(page, meeting=meeting, late=late, closed=closed, **whom)
     service.call(meeting, reason=form.reason.data or "", actor=current_actor(), now=now)
     flash(_("The meeting is called. Everybody gets an e-mail with the agenda."), "good")
+    warn_of_unreached_invitees(meeting)
     return redirect_to_meeting(meeting)
 
 
@@ -154,4 +157,5 @@ def cancel_meeting(meeting: BodyMeeting, form: CancelForm) -> ResponseReturnValu
         flash(_("That is written down. Whoever the portal called is told why."))
     else:
         flash(_("The meeting is cancelled. Who was called is told."))
+    warn_of_unreached_invitees(meeting)
     return redirect_to_meeting(meeting)

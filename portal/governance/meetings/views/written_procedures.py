@@ -13,6 +13,7 @@ from portal.governance.meetings.queries import meetings as meeting_queries
 from portal.governance.meetings.queries import written_procedures as queries
 from portal.governance.meetings.queries.resolutions import is_readable
 from portal.governance.meetings.service import written_procedures as service
+from portal.governance.meetings.views.flashes import warn_of_unreached_voters
 from portal.governance.meetings.workflow import WRITTEN
 from portal.models import Body, WrittenAnswer, WrittenChoice, WrittenProcedure, WrittenState
 from portal.platform.auth.who import lacks_factor
@@ -42,6 +43,7 @@ def propose_in_writing(body: Body, form: ProposalForm) -> ResponseReturnValue:
         body, form.to_proposal(), key=key, paper=paper, actor=actor, now=request_time()
     )
     flash(_("The proposal is sent to everybody who has a vote."), "good")
+    warn_of_unreached_voters(procedure)
     return redirect_to_procedure(procedure)
 
 
@@ -134,4 +136,5 @@ def cancel_procedure(procedure: WrittenProcedure, form: CancelForm) -> ResponseR
     reason, actor = form.reason.data or "", current_actor()
     service.cancel(procedure, reason=reason, actor=actor, now=request_time())
     flash(_("The proposal is taken back. Everybody who was asked is told."))
+    warn_of_unreached_voters(procedure)
     return redirect_to_procedure(procedure)

@@ -1,0 +1,54 @@
+"""Whoever calls a meeting or sends a proposal reads whom the letters do not reach."""
+
+import pytest
+
+from portal.models import BodyKind, BodyMeetingState
+from tests.factories.base import days
+
+pytestmark = pytest.mark.both_databases
+
+NOT_PER = "Our letters to Per Dahl come back, so tell them yourself."
+
+
+def after(browser, endpoint, answers, **address) -> str:
+    browser.fill(f"governance.{endpoint}", answers, **address)
+    return browser.open("GET", browser.response.location).text
+
+
+def test_the_secretary_reads_who_misses_a_call_a_change_and_a_cancellation(
+    browser, make, meeting, kari, per, bounce
+):
+    meeting.state, meeting.called_at = BodyMeetingState.PLANNED, None
+    bounce(per)
+    bounce(make.BodySeat().person)
+    browser.sign_in(kari)
+    assert NOT_PER not in after(browser, "edit_meeting", {"place": "Voss"}, id=meeting.id)
+    assert NOT_PER in after(browser, "call_meeting", {}, id=meeting.id)
+    assert NOT_PER in after(browser, "edit_meeting", {"place": "Bergen"}, id=meeting.id)
+    assert NOT_PER in after(browser, "cancel_meeting", {"reason": "Storm."}, id=meeting.id)
+
+
+def test_the_secretary_reads_who_misses_a_proposal(browser, kari, per, eva, bounce):
+    bounce(per)
+    browser.sign_in(kari)
+    proposal = {"title": "A loan", "proposal": "We borrow.", "closes_at": f"{days(5).date()}T12:00"}
+    assert NOT_PER in after(browser, "propose_in_writing", proposal, slug="styret")
+    id = browser.response.request.path.rpartition("/")[2]
+    browser.sign_in(eva)
+    browser.press("governance.procedure", "step out", id=id)
+    bounce(eva)
+    browser.sign_in(kari)
+    assert NOT_PER in after(browser, "cancel_procedure", {"reason": "Too dear."}, id=id)
+
+
+def test_of_the_assembly_they_are_counted(browser, make, bounce):
+    meeting = make.BodyMeeting(body=make.Body(kind=BodyKind.ASSEMBLY), starts_at=days(40))
+    meeting.state, meeting.called_at = BodyMeetingState.PLANNED, None
+    make.AgendaItem(meeting=meeting)
+    member = make.MembershipPeriod().membership.organisation
+    make.colleague(member, "representative")
+    bounce(make.colleague(member, "representative"))
+    bounce(make.colleague(member, "member"))
+    browser.sign_in(make.staff("administrator"))
+    text = after(browser, "call_meeting", {}, id=meeting.id)
+    assert "Our letters to 1 of those who are called come back." in text
