@@ -1,7 +1,7 @@
 """Mail that leaves after the work is saved: a letter is a row, and so is the job that sends it."""
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from email import message_from_string
@@ -33,6 +33,7 @@ from portal.models import (
     OutgoingMail,
     Person,
 )
+from portal.models.members.addresses import is_reachable
 from portal.models.members.people import is_notified
 from portal.platform import cluster, jobs, mail_outages, signals, smtp, tokens
 from portal.platform.calendar import CalendarEntry, method_of, write_invitation
@@ -318,6 +319,13 @@ def is_unreachable(address: str) -> bool:
         EmailAddress.address == address, EmailAddress.delivery == Delivery.UNREACHABLE
     )
     return db.session.scalar(known) is not None
+
+
+def names_not_reached(addresses: Collection[str]) -> Sequence[str]:
+    """Name the owners of some addresses whose letters are known to come back."""
+    owners = select(EmailAddress.person_id).where(EmailAddress.address.in_(addresses))
+    names = select(Person.name).where(Person.id.in_(owners), ~is_reachable())
+    return db.session.scalars(names.order_by(Person.name_key)).all()
 
 
 def mark_refused(row: OutgoingMail, refusal: str, *, now: datetime) -> None:

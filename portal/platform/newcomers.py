@@ -1,6 +1,5 @@
 """Giving somebody a task by their address, whether or not they have an account."""
 
-from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import TypedDict
@@ -11,7 +10,6 @@ from portal.core.errors import Mistake
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import EmailAddress, Person, PersonState
-from portal.models.members.addresses import is_reachable
 from portal.platform import mail
 from portal.platform.first_links import first_link
 
@@ -45,13 +43,6 @@ def find_or_make(invited: InvitedPerson, *, now: datetime) -> Person:
     db.session.add(person)
     db.session.flush()
     return person
-
-
-def names_not_reached(addresses: Collection[str]) -> Sequence[str]:
-    """Name the owners of some addresses whose letters are known to come back."""
-    owners = select(EmailAddress.person_id).where(EmailAddress.address.in_(addresses))
-    names = select(Person.name).where(Person.id.in_(owners), ~is_reachable())
-    return db.session.scalars(names.order_by(Person.name_key)).all()
 
 
 def link_for(person: Person, page: str, *, now: datetime) -> str:

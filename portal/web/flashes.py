@@ -6,9 +6,10 @@ from uuid import UUID
 from flask import flash
 from flask_babel import gettext as _
 
+from portal.core.wording import list_names
 from portal.models import Person
-from portal.platform.mail import is_unreachable
-from portal.platform.newcomers import names_not_reached
+from portal.platform.language import translate_sentence
+from portal.platform.mail import is_unreachable, names_not_reached
 from portal.platform.organisations import people_who_bind
 from portal.web.access import request_time
 
@@ -37,7 +38,6 @@ def flash_people_told(addresses: Sequence[str], text: str) -> None:
 def warn_of_unreached(names: Sequence[str]) -> None:
     """Name those who get no letter although the others do."""
     if names:
-        text = _(
-            "Our letters to %(names)s come back, so tell them yourself.", names=", ".join(names)
-        )
+        listed = translate_sentence(list_names(names))
+        text = _("Our letters to %(names)s come back, so tell them yourself.", names=listed)
         flash(text, "warning")

@@ -121,3 +121,31 @@ def test_staff_who_end_a_mentoring_read_of_the_mentor(office, make, booked, ola,
     bounce(ola)
     office.send("mentors.end_mentoring", id=mentoring.id)
     assert NOT_OLA in next_page(office)
+
+
+def test_a_colleague_is_not_asked_to_tell_their_own_company(browser, make, booked, bounce):
+    bounce(booked.participation.responsible)
+    browser.sign_in(make.colleague(booked.participation.organisation, "member"))
+    browser.fill("mentors.cancel", {"reason": "We are ill."}, id=booked.id)
+    assert "The other side is told." in next_page(browser)
+
+
+def test_staff_who_settle_a_dispute_read_of_the_mentor(browser, make, booked, ola, bounce):
+    booked.starts_at = days(-1)
+    browser.sign_in(booked.participation.responsible)
+    browser.press("mentors.session", "The mentor did not come", id=booked.id)
+    browser.sign_in(ola)
+    browser.fill("mentors.report", {"outcome": "held"}, id=booked.id)
+    bounce(ola)
+    browser.sign_in(make.staff("administrator"))
+    browser.fill("mentors.settle", {"counts": "held", "reason": "We saw them."}, id=booked.id)
+    assert NOT_OLA in next_page(browser)
+
+
+def test_who_admits_somebody_to_a_group_reads_that_no_letter_goes(office, make, bounce):
+    member = make.MembershipPeriod().membership.organisation
+    ola = make.colleague(member, "member", name="Ola Berg")
+    request = make.SeatRequest(person=ola, organisation=member)
+    bounce(ola)
+    office.send("governance.accept_request", id=request.id)
+    assert NOT_OLA in next_page(office)

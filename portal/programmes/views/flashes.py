@@ -5,8 +5,8 @@ from collections.abc import Sequence
 from flask import flash
 from flask_babel import gettext as _
 
-from portal.models import Application, Mentor, Mentoring, MentorSession, Person
-from portal.platform.newcomers import names_not_reached
+from portal.models import Application, Mentoring, MentorSession, Person
+from portal.platform.mail import names_not_reached
 from portal.programmes.queries.applications import applicants_to_notify
 from portal.programmes.queries.mentor_people import people_of_company, people_of_mentoring
 from portal.web.access import current_actor, request_time
@@ -22,20 +22,23 @@ def flash_both_told(mentoring: Mentoring, text: str) -> None:
     """Say that a mentor and a company are told, or which of them gets no letter."""
     both = people_of_mentoring(mentoring, now=request_time())
     company = [each for each in both if each.id != mentoring.mentor.person_id]
-    flash_sides_told(mentoring.mentor, company, text)
+    flash_sides_told(mentoring, company, text)
 
 
 def flash_told_of_session(session: MentorSession, text: str) -> None:
     """Say that both sides of a session are told, or which of them gets no letter."""
-    flash_sides_told(session.mentor, people_of_company(session, now=request_time()), text)
+    flash_sides_told(session, people_of_company(session, now=request_time()), text)
 
 
-def flash_sides_told(mentor: Mentor, company: Sequence[Person], text: str) -> None:
+def flash_sides_told(
+    about: Mentoring | MentorSession, company: Sequence[Person], text: str
+) -> None:
     """Say that a mentor and a company's people are told. The side that acts knows anyway."""
-    actor = current_actor()
-    unreached = [] if mentor.person_id == actor.id else names_not_reached([mentor.person.email])
+    actor, mentor, place = current_actor(), about.mentor, about.participation
+    is_mentor = mentor.person_id == actor.id
+    unreached = [] if is_mentor else names_not_reached([mentor.person.email])
     outcome = _("Saved.") if unreached else text
-    if any(each.id == actor.id for each in company):
+    if place and actor.belongs_to(place.organisation_id) and not is_mentor:
         flash(outcome, "good")
     else:
         flash_read_by(company, outcome)

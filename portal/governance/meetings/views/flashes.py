@@ -7,7 +7,7 @@ from portal.governance.meetings.queries.meetings import people_expected
 from portal.governance.meetings.queries.members import count_unreached, of_members
 from portal.governance.meetings.queries.written_procedures import people_who_left, voters
 from portal.models import BodyMeeting, WrittenProcedure
-from portal.platform.newcomers import names_not_reached
+from portal.platform.mail import names_not_reached
 from portal.web.access import request_time
 from portal.web.flashes import warn_of_unreached
 

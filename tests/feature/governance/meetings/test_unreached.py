@@ -52,3 +52,11 @@ def test_of_the_assembly_they_are_counted(browser, make, bounce):
     browser.sign_in(make.staff("administrator"))
     text = after(browser, "call_meeting", {}, id=meeting.id)
     assert "Our letters to 1 of those who are called come back." in text
+
+
+def test_of_a_large_group_fifty_are_named(browser, make, meeting, kari, bounce):
+    for _seat in range(52):
+        bounce(make.BodySeat(body=meeting.body).person)
+    browser.sign_in(kari)
+    text = after(browser, "cancel_meeting", {"reason": "Storm."}, id=meeting.id)
+    assert " and 2 more come back" in text
