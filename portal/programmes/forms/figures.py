@@ -13,7 +13,7 @@ from wtforms.validators import DataRequired
 from portal.core.addresses import email_address
 from portal.core.errors import Clash
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.models import CompanyFate, FigureRequest, FigureRequestState, FigureSource, FigureUnit
+from portal.models import CompanyFate, FigureRequest, FigureSource, FigureUnit
 from portal.platform import throttle
 from portal.platform.language import localized_text, translate, translate_sentence
 from portal.programmes.presentation.figures import write_figure, write_number, write_source
@@ -152,10 +152,11 @@ class FiguresForm(Form):
         values = {name_of(each): first_value(each, repeat=repeat) for each in sheet.entries}
         fate = sheet.request.fate or (CompanyFate.CLOSED if sheet.is_closed else None)
         form: Self = type(cls.__name__, (cls,), {"sheet": sheet, **fields})(
-            data=values | {"fate": fate if fate in cls.company_states() else CompanyFate.TRADING}
+            data=values | {"fate": fate if fate in cls.company_states() else CompanyFate.TRADING},
+            reply=sheet.request.reply,
         )
         form.filled = repeat and not form.is_submitted()
-        if sheet.request.state is not FigureRequestState.RETURNED:
+        if not sheet.request.question:
             del form.reply
         form.fate.choices = choices(cls.company_states())
         if sheet.closing and sheet.closing.hint:
@@ -243,7 +244,7 @@ class FiguresForm(Form):
         return SubmittedAnswer(
             figures=[self.with_source(entry, field.data) for entry, field in self.figures],
             fate=self.chosen_fate,
-            reply=self.reply.data or "" if "reply" in self else "",
+            reply=self.reply.data or "" if "reply" in self else None,
             version=self.edited_version.data,
         )
 

@@ -65,13 +65,13 @@ class SubmittedFigure:
 class SubmittedAnswer:
     """An answer to a request, with the version of the request that its form showed.
 
-    `source` is where staff know it from, also where there is no figure. `fate` is None where the
-    company was not asked how it is.
+    `source` is where staff know it from, also where there is no figure. `fate` and `reply` are
+    None where the company was not asked for them.
     """
 
     figures: Sequence[SubmittedFigure]
     fate: CompanyFate | None = CompanyFate.TRADING
-    reply: str = ""
+    reply: str | None = None
     source: str = ""
     version: int | None
 
@@ -81,11 +81,13 @@ def answer(request: FigureRequest, submission: SubmittedAnswer, *, now: datetime
     lock(request)
     if is_repeated(request, submission) and request.state is FigureRequestState.ANSWERED:
         return
-    require_version(request, submission.version, theirs=current_values(request))
+    theirs = {**current_values(request), "reply": request.reply}
+    require_version(request, submission.version, theirs=theirs)
     FIGURES.make("answer", request, actor=PORTAL, now=now)
     was_over = request.fate in OVER
     save_values(request, submission, actor=PORTAL, now=now)
-    request.reply = submission.reply or request.reply
+    if submission.reply is not None:
+        request.reply = submission.reply
     record(FigureAction.ANSWERED, request, actor=PORTAL, now=now)
     waive_earlier(request, actor=PORTAL, now=now)
     propagate_closure(request, was_over=was_over, actor=PORTAL, now=now)
@@ -274,7 +276,7 @@ def is_repeated(request: FigureRequest, submission: SubmittedAnswer) -> bool:
         each.hundredths == (before.hundredths if (before := last.get(each.figure_id)) else None)
         for each in submission.figures
     )
-    return same and request.fate is submission.fate
+    return same and request.fate is submission.fate and submission.reply in {None, request.reply}
 
 
 def current_values(request: FigureRequest) -> Mapping[str, object]:

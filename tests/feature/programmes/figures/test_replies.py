@@ -1,0 +1,37 @@
+"""What a company writes when staff ask back is never lost without a word."""
+
+import pytest
+
+from tests.feature.programmes.figures.request_steps import newest_link
+from tests.support.browser import data_to_submit
+
+
+@pytest.fixture
+def token(browser, session, figure_request, link, team):
+    browser.fill("figures.answer", {"figure_employees": "300"}, token=link)
+    browser.sign_in(team)
+    browser.fill("programmes.ask_back", {"question": "300, or 3?"}, id=figure_request.id)
+    browser.sign_out()
+    return newest_link(session)
+
+
+def test_the_second_of_two_colleagues_reads_the_first_reply(browser, figure_request, token):
+    opened = data_to_submit(browser.get("figures.answer", token=token).select_one("main form"))
+    for _press in range(2):
+        browser.send("figures.answer", opened | {"reply": "It is right."}, token=token)
+    second = opened | {"reply": "297 are extras."}
+    page = browser.send("figures.answer", second, token=token, expect=409)
+    assert "It is right." in page.select_one(".theirs").text
+    browser.send("figures.answer", data_to_submit(page.select_one("main form")), token=token)
+    assert figure_request.reply == "297 are extras."
+
+
+@pytest.mark.parametrize(
+    ("change", "reply"),
+    [({"reply": "No."}, "No."), ({"reply": ""}, ""), ({"figure_employees": "3"}, "Yes.")],
+)
+def test_a_reply_is_corrected_like_the_figures(browser, figure_request, token, change, reply):
+    browser.fill("figures.answer", {"reply": "Yes."}, token=token)
+    assert "300, or 3?" in browser.get("figures.answer", token=token, correct=1).text
+    browser.fill("figures.answer", change, token=token, correct=1)
+    assert figure_request.reply == reply
