@@ -64,11 +64,13 @@ def test_a_wrong_rate_of_an_earlier_day_is_corrected_and_audited(office, session
     office.fill("aid.enter_list", {"scheme": "small", "lines": f"Fjordlyd;{day};1150;NOK;;Fair"})
     assert session.scalar(select(AidEntry.cents)) == 100_00
     lines = select(AuditEvent).filter_by(action="aid.rate_entered").order_by(AuditEvent.seq)
-    wrong, right = session.scalars(lines)
+    _wrong, right = session.scalars(lines)
     assert right.note == f"{day}: 1 EUR = 11.5 NOK (ECB)"
     assert right.actor_id
     history = office.get("aid.enter_rate").select_one("#timeline")
-    assert [each.text for each in history.select(".said")] == [right.note, wrong.note]
+    newer, older = (each.text for each in history.select(".said"))
+    assert newer == f"{day.day} {day:%B %Y}: 1 EUR = 11.5000 NOK (ECB)"
+    assert older.endswith(": 1 EUR = 1.1500 NOK (ECB)")
     assert right.actor_name in history.text
 
 
