@@ -120,10 +120,10 @@ def recusals_of(of: AgendaItem) -> Sequence[Recusal]:
 
 
 def may_see_papers(id: UUID, *, actor: Actor | None) -> bool:
-    """Tell whether a visitor sees the papers of an item."""
+    """Tell whether a visitor sees the papers of an item. Nobody sees those of a dropped one."""
     if actor is None:
         return False
-    query = AgendaItem.visible_to(actor).where(AgendaItem.id == id)
+    query = AgendaItem.visible_to(actor).where(AgendaItem.id == id, AgendaItem.drop_reason == "")
     return db.session.scalar(query.with_only_columns(AgendaItem.id)) is not None
 
 

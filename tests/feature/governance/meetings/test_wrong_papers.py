@@ -28,6 +28,11 @@ def test_the_papers_of_a_dropped_item_go(browser, meeting, paper_id):
     browser.get("files.show", id=paper_id, expect=404)
 
 
+def test_a_paper_that_stayed_with_a_dropped_item_is_not_served(browser, meeting, paper_id):
+    meeting.items[0].drop_reason = "Wrong file"
+    browser.get("files.show", id=paper_id, expect=404)
+
+
 def test_who_leads_takes_a_paper_from_a_cancelled_meeting(browser, people, meeting, paper_id):
     browser.fill("governance.cancel_meeting", {"reason": "No time"}, id=meeting.id)
     browser.sign_in(people[2])
