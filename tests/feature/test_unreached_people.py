@@ -149,3 +149,19 @@ def test_who_admits_somebody_to_a_group_reads_that_no_letter_goes(office, make, 
     bounce(ola)
     office.send("governance.accept_request", id=request.id)
     assert NOT_OLA in next_page(office)
+
+
+@pytest.mark.parametrize("is_reached", [True, False])
+def test_staff_read_which_company_misses_a_session(office, booked, bounce, is_reached):
+    place = booked.participation
+    if not is_reached:
+        bounce(place.responsible)
+    warning = f"Nobody can be written to at: {place.organisation.display_name}."
+    pitch = {"title": "Pitch", "starts_at": f"{days(20):%Y-%m-%d}T09:00", "minutes": "90"}
+    office.fill("programmes.plan_cohort_session", pitch, id=place.cohort_id)
+    id = office.response.location.rpartition("/")[2]
+    assert (warning in next_page(office)) != is_reached
+    office.fill("programmes.edit_cohort_session", {"place": "Voss"}, id=id)
+    assert (warning in next_page(office)) != is_reached
+    office.send("programmes.cancel_cohort_session", id=id)
+    assert (warning in next_page(office)) != is_reached

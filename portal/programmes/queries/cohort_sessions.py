@@ -54,6 +54,13 @@ def readers(cohort: Cohort, *, now: datetime) -> Sequence[Person]:
     return list(dict.fromkeys(person for people in by_company for person in people))
 
 
+def companies_without_reader(cohort: Cohort, *, now: datetime) -> Sequence[str]:
+    """Name the companies of a cohort where our letters reach nobody."""
+    companies = present_companies(cohort)
+    people = people_to_notify(companies, now=now)
+    return [each.organisation.display_name for each in companies if not people[each.id]]
+
+
 def coming_sessions(cohort: Cohort, *, now: datetime, most: int = NEXT) -> Sequence[CohortSession]:
     """Return the next sessions of a cohort, for whoever may see the cohort."""
     statement = select(CohortSession).where(

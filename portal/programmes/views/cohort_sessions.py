@@ -17,6 +17,7 @@ from portal.programmes.queries import cohort_sessions as queries
 from portal.programmes.queries import programmes as programme_queries
 from portal.programmes.service import cohort_sessions as service
 from portal.programmes.views.blueprint import bp
+from portal.programmes.views.flashes import warn_of_unreached_companies
 from portal.web.access import allows, current_actor, request_time, sees
 
 
@@ -39,6 +40,7 @@ def plan_cohort_session(cohort: Cohort, form: PlanSessionForm) -> ResponseReturn
         return redirect(url_for(".attendance", id=session.id))
     if queries.companies_then(session):
         flash(_("The session is planned, and the companies are told."), "good")
+        warn_of_unreached_companies(session)
     else:
         flash(_("The session is planned. Companies that join find it on their page."), "good")
     return redirect_to_session(session)
@@ -84,6 +86,7 @@ def edit_cohort_session(session: CohortSession, form: EditSessionForm) -> Respon
     }
     service.edit(session, form.words(), **arguments)
     flash(_("Saved."), "good")
+    warn_of_unreached_companies(session)
     return redirect_to_session(session)
 
 
@@ -99,6 +102,7 @@ def cancel_cohort_session(session: CohortSession) -> ResponseReturnValue:
         if notified
         else _("This session is cancelled.")
     )
+    warn_of_unreached_companies(session)
     return redirect_to_session(session)
 
 

@@ -5,9 +5,12 @@ from collections.abc import Sequence
 from flask import flash
 from flask_babel import gettext as _
 
-from portal.models import Application, Mentoring, MentorSession, Person
+from portal.core.wording import list_names
+from portal.models import Application, CohortSession, Mentoring, MentorSession, Person
+from portal.platform.language import translate_sentence
 from portal.platform.mail import names_not_reached
 from portal.programmes.queries.applications import applicants_to_notify
+from portal.programmes.queries.cohort_sessions import companies_without_reader
 from portal.programmes.queries.mentor_people import people_of_company, people_of_mentoring
 from portal.web.access import current_actor, request_time
 from portal.web.flashes import flash_read_by, warn_of_unreached
@@ -43,3 +46,11 @@ def flash_sides_told(
     else:
         flash_read_by(company, outcome)
     warn_of_unreached(unreached)
+
+
+def warn_of_unreached_companies(session: CohortSession) -> None:
+    """Name the companies of a cohort that get no letter about a session to come."""
+    now = request_time()
+    if session.starts_at > now and (names := companies_without_reader(session.cohort, now=now)):
+        listed = translate_sentence(list_names(names))
+        flash(_("Nobody can be written to at: %(names)s.", names=listed), "warning")

@@ -1,25 +1,28 @@
 """Warnings that the letters about a meeting or a proposal do not reach everybody."""
 
+from collections.abc import Collection
+from uuid import UUID
+
 from flask import flash
 from flask_babel import gettext as _
 
-from portal.governance.meetings.queries.meetings import people_expected
+from portal.governance.meetings.queries.meetings import people_expected, recusals_of
 from portal.governance.meetings.queries.members import count_unreached, of_members
 from portal.governance.meetings.queries.written_procedures import people_who_left, voters
-from portal.models import BodyMeeting, WrittenProcedure
+from portal.models import AgendaItem, AgendaPurpose, BodyMeeting, BodyMeetingState, WrittenProcedure
 from portal.platform.mail import names_not_reached
 from portal.web.access import request_time
 from portal.web.flashes import warn_of_unreached
 
 
-def warn_of_unreached_invitees(meeting: BodyMeeting) -> None:
+def warn_of_unreached_invitees(meeting: BodyMeeting, *, but: Collection[UUID] = ()) -> None:
     """Name who is called and gets no letter; the members' people may hide their names."""
     now = request_time()
     if meeting.called_at is None or meeting.starts_at <= now:
         return
     if not of_members(meeting):
         people = people_expected(meeting, now=now)
-        warn_of_unreached(names_not_reached([person.email for person in people]))
+        warn_of_unreached(names_not_reached([each.email for each in people if each.id not in but]))
     elif number := count_unreached(meeting, now=now):
         text = _(
             "Our letters to %(number)s of those who are called come back. Membership staff can"
@@ -27,6 +30,13 @@ def warn_of_unreached_invitees(meeting: BodyMeeting) -> None:
             number=number,
         )
         flash(text, "warning")
+
+
+def warn_of_unreached_about(item: AgendaItem) -> None:
+    """Name who misses news of an item; who stepped out of it is not to be told."""
+    is_announced = item.purpose is AgendaPurpose.DECIDE or item.drop_reason
+    if is_announced and item.meeting.state is BodyMeetingState.CALLED:
+        warn_of_unreached_invitees(item.meeting, but={row.person_id for row in recusals_of(item)})
 
 
 def warn_of_unreached_voters(procedure: WrittenProcedure) -> None:

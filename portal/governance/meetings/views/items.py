@@ -10,6 +10,7 @@ from portal.governance.meetings.forms.meetings import DropForm, EditItemForm, Ne
 from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries.meetings import ItemPaper
 from portal.governance.meetings.service import items as service
+from portal.governance.meetings.views.flashes import warn_of_unreached_about
 from portal.governance.meetings.views.meetings import redirect_to_meeting
 from portal.models import AgendaItem, BodyMeeting
 from portal.web.access import allows, current_actor, request_time
@@ -23,10 +24,11 @@ def add_item(meeting: BodyMeeting, form: NewItemForm) -> ResponseReturnValue:
         closed = service.why_closed(meeting)
         return form.page("governance/meetings/add_item.html", meeting=meeting, closed=closed)
     paper, actor = form.paper.upload, current_actor()
-    service.add(
+    item = service.add(
         meeting, form.words(), key=form.key.data, paper=paper, actor=actor, now=request_time()
     )
     flash(_("It is on the agenda."), "good")
+    warn_of_unreached_about(item)
     return redirect_to_meeting(meeting)
 
 
@@ -43,6 +45,7 @@ def edit_item(item: AgendaItem, form: EditItemForm) -> ResponseReturnValue:
     version, paper, actor = form.edited_version.data, form.paper.upload, current_actor()
     service.edit(item, form.words(), version=version, paper=paper, actor=actor, now=request_time())
     flash(_("Saved."), "good")
+    warn_of_unreached_about(item)
     return redirect(url_for("governance.edit_item", id=item.id) if paper else to_meeting(item))
 
 
@@ -92,4 +95,5 @@ def drop_item(item: AgendaItem, form: DropForm) -> ResponseReturnValue:
         return form.page("governance/meetings/drop_item.html", item=item, closed=closed)
     service.drop(item, form.reason.data or "", actor=current_actor(), now=request_time())
     flash(_("It is dropped. Everybody who was called is told."))
+    warn_of_unreached_about(item)
     return redirect(to_meeting(item))

@@ -23,15 +23,17 @@ CHOOSE = Sentence(N_("Choose a colleague."))
 TOO_LATE = Sentence(N_("This vote is over, or your vote is cast. No deputy is needed any more."))
 
 
-def name_colleague(right: VotingRight, id: UUID | None, *, actor: Actor, now: datetime) -> None:
+def name_colleague(right: VotingRight, id: UUID | None, *, actor: Actor, now: datetime) -> Person:
     """Let a colleague vote for an organisation."""
     colleagues = queries.colleagues(right.organisation_id, now=now)
     if id not in {row.id for row in colleagues}:
         raise Mistake("colleague", CHOOSE)
-    name_deputy(right, db.session.get_one(Person, id), actor=actor, now=now)
+    person = db.session.get_one(Person, id)
+    name_deputy(right, person, actor=actor, now=now)
+    return person
 
 
-def name_outsider(right: VotingRight, address: str, *, actor: Actor, now: datetime) -> None:
+def name_outsider(right: VotingRight, address: str, *, actor: Actor, now: datetime) -> Person:
     """Let somebody vote for an organisation who represents another member."""
     if not queries.allows_outside_deputies():
         raise Mistake("address", NOT_ALLOWED_OUTSIDE)
@@ -39,6 +41,7 @@ def name_outsider(right: VotingRight, address: str, *, actor: Actor, now: dateti
     if person is None:
         raise Mistake("address", NOBODY)
     name_deputy(right, person, actor=actor, now=now)
+    return person
 
 
 def name_deputy(right: VotingRight, person: Person, *, actor: Actor, now: datetime) -> None:

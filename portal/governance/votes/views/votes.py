@@ -15,6 +15,7 @@ from portal.governance.votes.service import deputies
 from portal.governance.votes.service import votes as service
 from portal.platform.auth.who import lacks_factor
 from portal.web.access import allows, current_actor, request_time
+from portal.web.flashes import flash_people_told
 from portal.web.forms.form import Form
 
 
@@ -54,15 +55,16 @@ def name_deputy(right: VotingRight, form: DeputyForm) -> ResponseReturnValue:
         return form.page("governance/votes/deputy.html", right=right, ballot=right.ballot)
     actor, now = current_actor(), request_time()
     if form.colleague.data:
-        deputies.name_colleague(right, form.colleague.data, actor=actor, now=now)
+        deputy = deputies.name_colleague(right, form.colleague.data, actor=actor, now=now)
     else:
-        deputies.name_outsider(right, form.address.data, actor=actor, now=now)
+        deputy = deputies.name_outsider(right, form.address.data, actor=actor, now=now)
     if right.ballot.secret:
-        flash(_("Your deputy gets an e-mail, and votes for you in the meeting."))
+        told = _("Your deputy gets an e-mail, and votes for you in the meeting.")
     else:
-        flash(
-            _("Your deputy gets an e-mail. You can still vote yourself: whoever is first counts.")
+        told = _(
+            "Your deputy gets an e-mail. You can still vote yourself: whoever is first counts."
         )
+    flash_people_told([deputy.email], told)
     return redirect_to_ballot(right)
 
 

@@ -60,3 +60,21 @@ def test_of_a_large_group_fifty_are_named(browser, make, meeting, kari, bounce):
     browser.sign_in(kari)
     text = after(browser, "cancel_meeting", {"reason": "Storm."}, id=meeting.id)
     assert " and 2 more come back" in text
+
+
+def test_the_secretary_reads_who_misses_news_of_the_agenda(browser, meeting, kari, per, bounce):
+    bounce(per)
+    browser.sign_in(kari)
+    for purpose in ("discuss", "decide"):
+        text = after(browser, "add_item", {"title": "Fees", "purpose": purpose}, id=meeting.id)
+        assert (NOT_PER in text) == (purpose == "decide")
+    *_earlier, talk, fees = meeting.items
+    assert NOT_PER in after(browser, "edit_item", {"proposal": "We double them."}, id=fees.id)
+    assert NOT_PER in after(browser, "drop_item", {"reason": "Later."}, id=talk.id)
+
+
+def test_who_stepped_out_of_an_item_is_not_to_be_told(browser, make, meeting, kari, per, bounce):
+    item = make.Recusal(item=meeting.items[0], person=per).item
+    bounce(per)
+    browser.sign_in(kari)
+    assert NOT_PER not in after(browser, "drop_item", {"reason": "Later."}, id=item.id)

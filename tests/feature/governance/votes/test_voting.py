@@ -158,6 +158,15 @@ def test_who_votes_needs_a_second_factor(browser, session, make, strime, ballot)
     browser.fill("governance.cast_vote", {"chosen": option(ballot, "for")}, **where)
 
 
+def test_who_names_a_deputy_reads_that_no_letter_goes(browser, make, strime, ballot, bounce):
+    cai = make.colleague(strime, "member", name="Cai")
+    bounce(cai)
+    browser.sign_in(make.colleague(strime))
+    browser.fill("governance.name_deputy", {"colleague": str(cai.id)}, id=ballot.id, slug="strime")
+    text = browser.get("governance.ballot", id=ballot.id).text
+    assert ("Our letters to Cai come back" in text, "gets an e-mail" in text) == (True, False)
+
+
 def test_a_deputy_votes(browser, session, make, strime, ballot):
     host, colleague = make.colleague(strime), make.colleague(strime, "member", name="Cai")
     where = {"id": ballot.id, "slug": "strime"}
