@@ -210,6 +210,10 @@ class PeopleForm(Form):
 
     def refuse(self, refusal: Mistake | Clash) -> None:
         """Find the row that a mistake is about: empty rows were left out when they were counted."""
+        if isinstance(refusal, Mistake) and refusal.field == "client_token":
+            self.client_token.data = tokens.fresh()  # what is sent next is another registration
+            self.say_saved(language.translate_sentence(refusal.reason))
+            return
         about = NUMBERED.fullmatch(refusal.field) if isinstance(refusal, Mistake) else None
         if about is None:
             super().refuse(refusal)
@@ -241,6 +245,7 @@ class PeopleForm(Form):
             people=tuple(self.attendee(row) for row in self.filled),
             purchase_reference=reference or "",
             note=self.note.data or "",
+            from_form=True,
         )
 
 

@@ -46,6 +46,10 @@ from portal.platform.organisations import require_unmerged
 #: As many people as one form takes.
 MOST = 100
 
+SENT_BEFORE = Sentence(
+    N_("This form reached us before you changed it. That registration stands, without your"
+       " changes. To register more people, leave only those here and send it again.")
+)  # fmt: skip
 TOKEN_USED = Sentence(N_("This form was sent before, for something else. Open it afresh."))
 NOBODY = Sentence(N_("Say who is to be registered."))
 TOO_MANY = Sentence(N_("Register at most %(most)s people at once."), {"most": MOST})
@@ -97,7 +101,7 @@ class Booking:
 
     The token makes sending it twice the same as once. `language` is what those are written to in
     whom we do not know: without it, that of whoever registers them. `coordinator_id` is who hears
-    of them in place of that person.
+    of them in place of that person. One `from_form` may have been edited since it was first sent.
     """
 
     organisation_id: UUID | None
@@ -108,6 +112,7 @@ class Booking:
     deed: DelegateAction = DelegateAction.REGISTERED
     language: str = ""
     coordinator_id: UUID | None = None
+    from_form: bool = False
 
 
 def register(event: Event, wanted: Booking, *, actor: Actor, now: datetime) -> UUID:
@@ -127,6 +132,8 @@ def register(event: Event, wanted: Booking, *, actor: Actor, now: datetime) -> U
     if earlier := db.session.scalar(sent):
         if earlier.event_id != event.id or earlier.registered_by is not registered_by:
             raise Refused(TOKEN_USED)
+        if wanted.from_form:
+            require_unedited(wanted, earlier)
         return earlier.id
     waiting = fill_places(event, now=now)
     organisation = check_booking(event, wanted, owners, actor=actor, now=now)
@@ -151,6 +158,16 @@ def register(event: Event, wanted: Booking, *, actor: Actor, now: datetime) -> U
         if delegate.state is DelegateState.CONFIRMED:
             place_aid.grant(delegate, actor=actor, now=now)
     return registration.id
+
+
+def require_unedited(wanted: Booking, earlier: Registration) -> None:
+    """Refuse a form that was changed and sent again, as when its answer never arrived."""
+    delegates = db.session.scalars(select(Delegate).filter_by(registration_id=earlier.id))
+    saved = {(each.name, each.email, each.ticket_id) for each in delegates}
+    sent = {(" ".join(each.name.split()), each.address, each.ticket_id) for each in wanted.people}
+    before = (saved, earlier.organisation_id, earlier.purchase_reference, earlier.note)
+    if before != (sent, wanted.organisation_id, wanted.purchase_reference, wanted.note):
+        raise Mistake("client_token", SENT_BEFORE)
 
 
 def new_delegate(

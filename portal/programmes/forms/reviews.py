@@ -125,6 +125,14 @@ class TieForm(BlankForm):
     )
     note = Trimmed(_("More about it, for the team"), validators=[LINE])
 
+    def validate_note(self, field: Field) -> None:
+        """Refuse a note that nobody would read."""
+        if field.data and self.kind.data == "none":
+            raise ValidationError(
+                gettext("The team gets this only with a tie. Choose the one that is nearest, or"
+                        " empty this field.")
+            )  # fmt: skip
+
     def tie(self) -> ConflictDetails | None:
         """Return what ties them, if anything."""
         if self.kind.data == "none":

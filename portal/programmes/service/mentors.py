@@ -147,28 +147,29 @@ def write(mentor: Mentor, profile: Profile) -> None:
     mentor.skills = [*unchanged, *(MentorSkill(skill=skill) for skill in sorted(new))]
 
 
-def go_away(mentor: Mentor, absence: Absence, *, actor: Actor, now: datetime) -> None:
+def go_away(mentor: Mentor, absence: Absence, *, actor: Actor, now: datetime) -> bool:
     """Say when a mentor is away: nobody books them then, and their companies are told.
 
-    Without days the mentor is back. Hours are opened anew.
+    Without days the mentor is back. Hours are opened anew. Returns whether the days changed.
     """
     require(policy.manages_hours(actor, mentor))
     require_present(mentor)
     if absence.last and absence.last < today(now=now):
         raise Mistake("away_until", PAST)
     if (mentor.away_from, mentor.away_until) == (absence.first, absence.last):  # sent twice
-        return
+        return False
     was_over = mentor.away_until is None or mentor.away_until < today(now=now)
     mentor.away_from, mentor.away_until = absence.first, absence.last
     record(MentorAction.AWAY, mentor, actor=actor, now=now)
     if absence.first:
         mentor_sessions.close_hours_while_away(mentor, reason=absence.reason, actor=actor, now=now)
     elif was_over:
-        return
+        return True
     write = letters.absence_notice if absence.first else letters.return_notice
     for mentoring in open_mentorings(Mentoring.mentor_id == mentor.id):
         people = company_to_notify(mentoring.participation, now=now)
         mail.queue(*write(mentoring, people))
+    return True
 
 
 def end(mentor: Mentor, *, actor: Actor, now: datetime) -> None:

@@ -152,8 +152,10 @@ def away(mentor: Mentor, form: AwayForm) -> ResponseReturnValue:
     """Say when a mentor is away, or that they are back."""
     if not form.accepted:
         return form.page("programmes/mentors/away.html", mentor=mentor)
-    service.go_away(mentor, form.absence(), actor=current_actor(), now=request_time())
-    flash(_("Saved. Companies are told.") if form.away_from.data else _("Saved."), "good")
+    if service.go_away(mentor, form.absence(), actor=current_actor(), now=request_time()):
+        flash(_("Saved. Companies are told.") if form.away_from.data else _("Saved."), "good")
+    else:
+        flash(_("The days are as before, so nothing new is sent."), "info")
     return redirect(url_for(".mentor", id=mentor.id))
 
 

@@ -61,6 +61,7 @@ class Form(FlaskForm):  # type: ignore[misc]  # Flask-WTF has no type hints
     """
 
     accepted: bool = False
+    was_saved: bool = False
     theirs: Mapping[str, object] = {}
 
     class Meta(FlaskForm.Meta):  # type: ignore[misc]  # as above
@@ -155,9 +156,14 @@ class Form(FlaskForm):  # type: ignore[misc]  # Flask-WTF has no type hints
         for name, value in self.theirs.items():
             self[name].theirs = value
         if not self.theirs:
-            self.form_errors.append(str(SAVED_MEANWHILE))
+            self.say_saved(str(SAVED_MEANWHILE))
         if "edited_version" in self:
             self["edited_version"].data = clash.version
+
+    def say_saved(self, text: str) -> None:
+        """Show the form again because it was saved meanwhile, not because of a mistake."""
+        self.accepted, self.was_saved = False, True
+        self.form_errors.append(text)
 
     def page(self, template: str, **context: object) -> tuple[str, int]:
         """Render the form; with mistakes it comes back as 422, after a clash as 409."""

@@ -202,6 +202,7 @@ def test_what_is_paid_late_is_told_in_the_year_it_is_paid_and_mistakes_are_put_r
         "programmes.edit_budget_line", {"edited_version": "1"}, id=line.id, expect=422
     )
     assert "No answer here differs from theirs." in page.select_one(".errors").text
+    assert "Nothing is sent yet" not in page.text
     for amount in ("400 000", "−360 000"):
         paid = {"text": "Fees", "spent_on": "2025-02-01", "amount": amount}
         page = browser.fill("programmes.expenses", paid, id=line.id, expect=422)

@@ -199,7 +199,12 @@ def approve_joining(row: MembershipApplication, form: ApproveForm) -> ResponseRe
         row, form.from_on.data, actor=current_actor(), now=request_time()
     )
     name = row.organisation.display_name
-    if is_member:
+    if is_member and row.decided_by_id != current_actor().id:
+        flash(
+            _("Somebody else approved this meanwhile. The first day that they chose counts."),
+            "info",
+        )
+    elif is_member:
         flash(_("%(name)s is a member.", name=name))
     else:
         flash(first_approval_message(before))

@@ -55,6 +55,14 @@ def test_approving_makes_a_member_once(browser, session, submission, staff, foun
     assert len(letters("kari@nordlys.example")) == 1
 
 
+def test_who_approves_too_late_reads_whose_day_counts(browser, make, submission, staff):
+    for person in (staff, make.staff("administrator")):
+        browser.sign_in(person)
+        browser.send("members.approve_joining", {"from_on": str(today())}, id=submission.id)
+        text = browser.open("GET", browser.response.location).text
+        assert ("The first day that they chose counts." in text) == (person is not staff)
+
+
 def test_a_member_reads_what_it_costs_and_those_who_bind_it_where_invoices_go(
     browser, make, submission, staff, founder, firm
 ):

@@ -393,6 +393,7 @@ def test_an_absence_that_is_sent_twice_is_told_once(browser, session, mentor, me
     for _time in range(2):
         browser.fill("mentors.away", away, id=mentor.id)
     assert len(mails(session)) == 1
+    assert "nothing new is sent" in browser.get("mentors.mentor", id=mentor.id).text
 
 
 def test_who_is_no_mentor_any_more_opens_no_hours(browser, mentor, ola):

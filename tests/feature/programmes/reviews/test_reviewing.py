@@ -145,6 +145,9 @@ def test_somebody_whose_own_company_applies_is_not_asked_to_read(
 def test_ties_are_asked_before_anything_is_read(browser, session, reader, given):
     browser.sign_in(reader)
     assert "Alfa" in browser.get("programmes.reviews").text
+    doubt = {"kind": "none", "note": "I taught the founder."}
+    page = browser.fill("programmes.ties", doubt, id=given.id, expect=422)
+    assert "only with a tie" in page.select_one("#note-error").text
     browser.get("programmes.review", id=given.id, expect=302)
     browser.fill("programmes.ties", {"kind": "none"}, id=given.id)
     assert "We make subtitles." in browser.get("programmes.review", id=given.id).text
