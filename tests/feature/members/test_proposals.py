@@ -193,3 +193,14 @@ def test_who_renames_a_confirmed_organisation_reads_that_the_name_waits(browser,
     browser.sign_in(boss)
     browser.fill("members.edit_organisation", {"display_name": "New Name"}, slug=firm.slug)
     assert "The new name is shown once" in browser.get("members.preview", slug=firm.slug).text
+
+
+def test_a_first_number_is_not_lost_while_not_registered_stays_chosen(browser, make):
+    startup = make.Organisation(number_kind="none", number=None)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.identity", {"number": "n/a", "display_name": "Ravn"}, slug=startup.slug)
+    typed = {"number": "312 345 676", "legal_name": "Ravn AS"}
+    page = browser.fill("members.identity", typed, slug=startup.slug, expect=422)
+    assert "where this number is registered" in page.select_one("#number-error").text
+    browser.fill("members.identity", typed | {"number_kind": "norwegian"}, slug=startup.slug)
+    assert startup.number == "312345676"

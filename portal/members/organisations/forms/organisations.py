@@ -71,6 +71,8 @@ class NumberForm(Form):
         kind = self.number_kind.data
         if not isinstance(kind, NumberKind):
             return
+        if kind is NumberKind.NONE and any(map(str.isdigit, field.data or "")):
+            raise StopValidation(_("Choose where this number is registered, or empty this field."))
         if reason := organisations_rules.wrong_number(kind, field.data or "", self.where()):
             raise StopValidation(translate_sentence(reason))
 
