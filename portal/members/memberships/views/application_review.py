@@ -198,17 +198,20 @@ def approve_joining(row: MembershipApplication, form: ApproveForm) -> ResponseRe
     is_member = application_review.approve(
         row, form.from_on.data, actor=current_actor(), now=request_time()
     )
-    name = row.organisation.display_name
-    if is_member and row.decided_by_id != current_actor().id:
-        flash(
-            _("Somebody else approved this meanwhile. The first day that they chose counts."),
-            "info",
-        )
-    elif is_member:
-        flash(_("%(name)s is a member.", name=name))
+    if is_member:
+        flash_approved(row)
     else:
         flash(first_approval_message(before))
     return redirect_to_application(row)
+
+
+def flash_approved(row: MembershipApplication) -> None:
+    """Say that an organisation is a member, or that a colleague was first to make it one."""
+    if row.decided_by_id == current_actor().id:
+        flash(_("%(name)s is a member.", name=row.organisation.display_name))
+    else:
+        text = _("Somebody else approved this meanwhile. The first day that they chose counts.")
+        flash(text, "info")
 
 
 @bp.route("/admin/joining/<uuid:id>/decline", methods=["GET", "POST"])
