@@ -1,9 +1,11 @@
 """A unit above a pasted list, or a comma in a rate, does not change a sum unseen."""
 
+from datetime import date
+
 import pytest
 from sqlalchemy import select, update
 
-from portal.models import AidEntry, AuditEvent, ExchangeRate
+from portal.models import AidEntry, AuditEvent, ExchangeRate, Person
 from tests.factories.base import days
 
 
@@ -64,13 +66,16 @@ def test_a_wrong_rate_of_an_earlier_day_is_corrected_and_audited(office, session
     office.fill("aid.enter_list", {"scheme": "small", "lines": f"Fjordlyd;{day};1150;NOK;;Fair"})
     assert session.scalar(select(AidEntry.cents)) == 100_00
     lines = select(AuditEvent).filter_by(action="aid.rate_entered").order_by(AuditEvent.seq)
-    _wrong, right = session.scalars(lines)
+    wrong, right = session.scalars(lines)
     assert right.note == f"{day}: 1 EUR = 11.5 NOK (ECB)"
     assert right.actor_id
     history = office.get("aid.enter_rate").select_one("#timeline")
     newer, older = (each.text for each in history.select(".said"))
     assert newer == f"{day.day} {day:%B %Y}: 1 EUR = 11.5000 NOK (ECB)"
-    assert older.endswith(": 1 EUR = 1.1500 NOK (ECB)")
+    first = date.fromisoformat(wrong.note.partition(":")[0])
+    assert older == f"{first.day} {first:%B %Y}: 1 EUR = 1.1500 NOK (ECB)"
+    office.language = session.get_one(Person, right.actor_id).language = "nb"
+    assert "1 EUR = 11,5000 NOK" in office.get("aid.enter_rate").select_one(".said").text
     assert right.actor_name in history.text
 
 
