@@ -15,28 +15,36 @@ from portal.web.access import request_time
 from portal.web.flashes import warn_of_unreached
 
 
-def warn_of_unreached_invitees(meeting: BodyMeeting, *, but: Collection[UUID] = ()) -> None:
-    """Name who is called and gets no letter; the members' people may hide their names."""
+def warn_of_unreached_invitees(meeting: BodyMeeting, *, but: Collection[UUID] = ()) -> bool:
+    """Name who is called and gets no letter, and return whether there is anybody.
+
+    The members' people may hide their names, so they are counted.
+    """
     now = request_time()
     if meeting.called_at is None or meeting.starts_at <= now:
-        return
+        return False
     if not of_members(meeting):
         people = people_expected(meeting, now=now)
-        warn_of_unreached(names_not_reached([each.email for each in people if each.id not in but]))
-    elif number := count_unreached(meeting, now=now):
+        names = names_not_reached([each.email for each in people if each.id not in but])
+        warn_of_unreached(names)
+        return bool(names)
+    if number := count_unreached(meeting, now=now):
         text = _(
             "Our letters to %(number)s of those who are called come back. Membership staff can"
             " look up whose letters do.",
             number=number,
         )
         flash(text, "warning")
+    return bool(number)
 
 
-def warn_of_unreached_about(item: AgendaItem) -> None:
-    """Name who misses news of an item; who stepped out of it is not to be told."""
+def warn_of_unreached_about(item: AgendaItem) -> bool:
+    """Do the same for news of an item; who stepped out of it is not to be told."""
     is_announced = item.purpose is AgendaPurpose.DECIDE or item.drop_reason
     if is_announced and item.meeting.state is BodyMeetingState.CALLED:
-        warn_of_unreached_invitees(item.meeting, but={row.person_id for row in recusals_of(item)})
+        out = {row.person_id for row in recusals_of(item)}
+        return warn_of_unreached_invitees(item.meeting, but=out)
+    return False
 
 
 def warn_of_unreached_voters(procedure: WrittenProcedure) -> None:

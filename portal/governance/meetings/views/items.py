@@ -45,7 +45,8 @@ def edit_item(item: AgendaItem, form: EditItemForm) -> ResponseReturnValue:
     version, paper, actor = form.edited_version.data, form.paper.upload, current_actor()
     service.edit(item, form.words(), version=version, paper=paper, actor=actor, now=request_time())
     flash(_("Saved."), "good")
-    warn_of_unreached_about(item)
+    if warn_of_unreached_about(item) and not paper:
+        return redirect_to_meeting(item.meeting)  # the warning stands at its top
     return redirect(url_for("governance.edit_item", id=item.id) if paper else to_meeting(item))
 
 
@@ -95,5 +96,6 @@ def drop_item(item: AgendaItem, form: DropForm) -> ResponseReturnValue:
         return form.page("governance/meetings/drop_item.html", item=item, closed=closed)
     service.drop(item, form.reason.data or "", actor=current_actor(), now=request_time())
     flash(_("It is dropped. Everybody who was called is told."))
-    warn_of_unreached_about(item)
+    if warn_of_unreached_about(item):
+        return redirect_to_meeting(item.meeting)
     return redirect(to_meeting(item))

@@ -78,3 +78,14 @@ def test_who_stepped_out_of_an_item_is_not_to_be_told(browser, make, meeting, ka
     bounce(per)
     browser.sign_in(kari)
     assert NOT_PER not in after(browser, "drop_item", {"reason": "Later."}, id=item.id)
+
+
+@pytest.mark.parametrize("deed", ["edit_item", "drop_item"])
+def test_the_page_does_not_jump_past_a_warning(browser, meeting, kari, per, bounce, deed):
+    browser.sign_in(kari)
+    id = meeting.items[0].id
+    browser.fill("governance.edit_item", {"purpose": "decide"}, id=id)
+    assert "#item-" in browser.response.location
+    bounce(per)
+    browser.fill(f"governance.{deed}", {"proposal": "We wait.", "reason": "Later."}, id=id)
+    assert "#" not in browser.response.location
