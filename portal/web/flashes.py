@@ -19,13 +19,14 @@ def flash_written_to(organisation_id: UUID, text: str) -> None:
     flash_read_by(people_who_bind(organisation_id, now=request_time()), text)
 
 
-def flash_read_by(readers: Sequence[Person | str], text: str) -> None:
-    """Say that a company is told, if its letter reaches one of these people or addresses."""
+def flash_read_by(readers: Sequence[Person | str], text: str) -> bool:
+    """Say that a company is told if its letter reaches one of these; return whether it does."""
     addresses = (each if isinstance(each, str) else each.email for each in readers)
     if not all(map(is_unreachable, addresses)):
         flash(text, "good")
-    else:
-        flash(_("Saved. Our letters reach nobody at the company, so tell it yourself."), "warning")
+        return True
+    flash(_("Saved. Our letters reach nobody at the company, so tell it yourself."), "warning")
+    return False
 
 
 def flash_people_told(addresses: Sequence[str], text: str) -> None:

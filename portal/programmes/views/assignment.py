@@ -50,6 +50,15 @@ def share_out(stage: CallStage, form: ShareOutForm) -> ResponseReturnValue:
     )
 
 
+def flash_ties(name: str) -> None:
+    """Say why a reviewer was not given an application."""
+    text = _(
+        "%(name)s has ties to the applicant. Judge that first, under “Conflicts of interest”.",
+        name=name,
+    )
+    flash(text, "wait")
+
+
 @bp.route("/manage/applications/<uuid:id>/reviews", methods=["GET", "POST"])
 @allows(policy.assesses, on=application_with_history, form=GiveForm)
 def application_reviews(application: Application, form: GiveForm) -> ResponseReturnValue:
@@ -59,8 +68,8 @@ def application_reviews(application: Application, form: GiveForm) -> ResponseRet
         reviewer = present(db.session.get(Reviewer, form.reviewer_id.data))
         name = reviewer.person.name
         if service.give(application, reviewer, actor=actor, now=request_time()) is None:
-            flash(_("%(name)s has ties to the applicant. Judge that first.", name=name), "wait")
-            return redirect(url_for(".reviewers", id=reviewer.stage_id, _anchor="conflicts"))
+            flash_ties(name)
+            return redirect(url_for(".reviewers", id=reviewer.stage_id))
         flash(_("Given to %(name)s.", name=name), "good")
         return redirect(url_for(".application_reviews", id=application.id))
     all_reviews, stage_id = queries.reviews_to(application), application.stage_id

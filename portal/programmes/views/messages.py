@@ -17,6 +17,7 @@ from portal.programmes.service import messages as service
 from portal.programmes.views.blueprint import bp
 from portal.programmes.views.call_applications import filter_of_list
 from portal.web.access import allows, current_actor, request_time
+from portal.web.flashes import flash_read_by
 
 
 def conversation_context(
@@ -58,9 +59,18 @@ def messages(application: Application, form: MessageForm) -> ResponseReturnValue
             actor=actor,
             now=request_time(),
         )
-        flash(_("Your message is on its way."))
-        return redirect_to_conversation(application)
+        return confirm_message(application)
     return conversation_page(application, form)
+
+
+def confirm_message(application: Application) -> ResponseReturnValue:
+    """Say that a message is sent, or warn staff at the top of their page that no letter goes."""
+    text = _("Your message is on its way.")
+    if not policy.assesses(current_actor(), application):
+        flash(text)
+    elif not flash_read_by(queries.applicants_to_notify(application, now=request_time()), text):
+        return redirect(url_for(".assess", id=application.id, **filter_of_list()))
+    return redirect_to_conversation(application)
 
 
 @bp.route("/manage/applications/<uuid:id>/notes", methods=["GET", "POST"])

@@ -260,3 +260,13 @@ def test_a_long_conversation_is_read_a_page_at_a_time(browser, make, application
     page = browser.open("GET", page.select_one("#messages .head a")["href"])
     assert [p.text for p in page.select(".thread .said")][-1] == "Question 19"
     assert not page.select(BOX)
+
+
+def test_staff_read_that_their_message_reaches_nobody(browser, application, team, founder, bounce):
+    bounce(founder)
+    browser.sign_in(team)
+    write(browser, application, "Your budget is missing.", staff=True)
+    assert "#" not in browser.response.location, "the warning stands at the top"
+    text = browser.open("GET", browser.response.location).text
+    assert "Our letters reach nobody at the company" in text
+    assert "on its way" not in text

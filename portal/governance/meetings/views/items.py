@@ -63,6 +63,7 @@ def remove_paper(item_paper: ItemPaper) -> ResponseReturnValue:
         item_paper.item, item_paper.paper, actor=current_actor(), now=request_time()
     )
     flash(_("The paper is taken away."))
+    warn_of_unreached_about(item_paper.item)
     if service.why_closed(item_paper.item.meeting):
         return redirect(url_for("governance.meeting", id=item_paper.item.meeting_id))
     return redirect(url_for("governance.edit_item", id=item_paper.item.id))

@@ -22,6 +22,7 @@ from portal.models import (
     Organisation,
     Person,
 )
+from portal.models.members.addresses import is_reachable
 from portal.models.members.people import is_asked, is_notified
 from portal.platform.auth.roles import in_force
 from portal.platform.organisations import BINDING
@@ -103,6 +104,12 @@ def select_voters(ballot: Ballot, *, now: datetime) -> Select[Person]:
     )
     is_named = and_(or_(stands_in, stands_for_election(ballot)), *is_notified())
     return select(Person).where(or_(and_(binds, *is_asked()), is_named))
+
+
+def count_unreached(ballot: Ballot, *, now: datetime) -> int:
+    """Count those who may vote or stand and whose letters are known to come back."""
+    people = select_voters(ballot, now=now).where(~is_reachable())
+    return db.session.scalars(people.with_only_columns(func.count(Person.id))).one()
 
 
 def stands_for_election(ballot: Ballot) -> ColumnElement[bool]:

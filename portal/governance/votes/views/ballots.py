@@ -16,6 +16,7 @@ from portal.governance.votes.forms.ballots import (
 from portal.governance.votes.forms.candidates import CandidateForm
 from portal.governance.votes.queries import ballots as queries
 from portal.governance.votes.queries.ballot_page import ballot_page
+from portal.governance.votes.queries.letters import count_unreached
 from portal.governance.votes.rules import ballots as rules
 from portal.governance.votes.service import ballots as service
 from portal.governance.votes.service import candidates as candidates_service
@@ -131,6 +132,7 @@ def schedule_ballot(ballot: Ballot, form: Form) -> ResponseReturnValue:
         flash(_("Members see the vote now. It is over, so enter its counts."))
     else:
         flash(_("Members see the vote now. It opens and closes by itself."))
+        warn_of_unreached_voters(ballot)
     return redirect_to_ballot(ballot)
 
 
@@ -159,4 +161,16 @@ def cancel_ballot(ballot: Ballot, form: CancelForm) -> ResponseReturnValue:
         flash(_("The draft is thrown away."))
         return redirect(url_for(".ballots"))
     flash(_("The vote is cancelled. Members read why on its page."))
+    warn_of_unreached_voters(ballot)
     return redirect_to_ballot(ballot)
+
+
+def warn_of_unreached_voters(ballot: Ballot) -> None:
+    """Say how many get no letter about a vote. The members' people may hide their names."""
+    if number := count_unreached(ballot, now=request_time()):
+        text = _(
+            "Our letters to %(number)s of those who may vote or stand come back. Membership staff"
+            " can look up whose letters do.",
+            number=number,
+        )
+        flash(text, "warning")

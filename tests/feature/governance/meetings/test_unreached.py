@@ -1,8 +1,11 @@
 """Whoever calls a meeting or sends a proposal reads whom the letters do not reach."""
 
-import pytest
+from io import BytesIO
 
-from portal.models import BodyKind, BodyMeetingState
+import pytest
+from sqlalchemy import select
+
+from portal.models import BodyKind, BodyMeetingState, StoredFile
 from tests.factories.base import days
 
 pytestmark = pytest.mark.both_databases
@@ -89,3 +92,14 @@ def test_the_page_does_not_jump_past_a_warning(browser, meeting, kari, per, boun
     bounce(per)
     browser.fill(f"governance.{deed}", {"proposal": "We wait.", "reason": "Later."}, id=id)
     assert "#" not in browser.response.location
+
+
+def test_the_secretary_reads_who_misses_that_a_paper_went(
+    browser, session, meeting, kari, per, bounce
+):
+    browser.sign_in(kari)
+    id, paper = meeting.items[0].id, (BytesIO(b"%PDF-1.7 fees"), "fees.pdf")
+    after(browser, "edit_item", {"purpose": "decide", "paper": paper}, id=id)
+    bounce(per)
+    browser.send("governance.remove_paper", id=id, paper_id=session.scalar(select(StoredFile.id)))
+    assert NOT_PER in browser.open("GET", browser.response.location).text

@@ -111,3 +111,16 @@ def test_the_result_reaches_the_company_that_a_voter_was_merged_into(
     session.rollback()
     results = select(OutgoingMail.recipient).where(OutgoingMail.subject.contains("result"))
     assert session.scalars(results).all() == [heir.email]
+
+
+@pytest.mark.both_databases
+def test_the_office_reads_how_many_voters_get_no_letter(office, make, bounce):
+    member = make.MembershipPeriod().membership.organisation
+    make.colleague(member, "representative")
+    bounce(make.colleague(member, "representative"))
+    bounce(make.colleague(member, "member"))
+    id = make.ballot("draft", opens_at=days(1)).id
+    for deed in ("schedule_ballot", "cancel_ballot"):
+        office.send(f"governance.{deed}", {"reason": "Too early."}, id=id)
+        page = office.open("GET", office.response.location)
+        assert "Our letters to 1 of those who may vote or stand come back." in page.text

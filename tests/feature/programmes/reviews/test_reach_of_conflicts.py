@@ -56,6 +56,7 @@ def test_the_conflict_of_one_hides_no_tie_of_another(browser, session, make, rea
     make.ConflictOfInterest(application=application, person=review.reviewer.person)
     make.Affiliation(person=tied.person, organisation=application.organisation, ends_at=days(-30))
     browser.send("programmes.application_reviews", {"reviewer_id": tied.id}, id=application.id)
+    assert browser.response.location.endswith("/reviewers"), "the reason stands at the top"
     assert session.scalars(select(Review)).all() == [review]
     assert tied.person_id in session.scalars(select(ConflictOfInterest.person_id)).all()
 
