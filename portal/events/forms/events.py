@@ -141,6 +141,12 @@ class PictureFields(Form):
         if self.pictured and not self.is_submitted():
             self.decorative.data = event.alternative_en is None
 
+    def validate_picture(self, field: Field) -> None:
+        """Refuse a description of no picture: after a mistake the file must be chosen again."""
+        is_described = self.alternative_en.data or self.alternative_nb.data
+        if is_described and not (field.data or self.pictured or self.unpictured.data):
+            raise StopValidation(str(_("Choose the picture again, or empty its description.")))
+
     def validate_alternative_en(self, field: Field) -> None:
         """Require words for a picture, or that it needs none."""
         stays = self.pictured and not self.unpictured.data

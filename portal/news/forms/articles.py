@@ -70,9 +70,13 @@ class TextFields(Form):
     pictured = False
 
     def validate_picture(self, field: PictureField) -> None:
-        """Refuse a description without a picture: after a preview the file must be chosen again."""
-        if self.alternative.data and not (field.data or self.pictured or self.preview.data):
+        """Refuse words about no picture: after a preview the file must be chosen again."""
+        if field.data or self.pictured or self.preview.data:
+            return
+        if self.alternative.data:
             raise StopValidation(str(_("Choose the picture again, or empty its description.")))
+        if self.credit.raw_data and self.credit.data:
+            raise StopValidation(str(_("Choose the picture again, or empty its credit.")))
 
     def validate_alternative(self, field: Trimmed) -> None:
         """Require words for a picture, or that it needs none."""

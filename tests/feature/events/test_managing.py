@@ -169,7 +169,7 @@ def test_what_is_wrong_is_told_in_the_order_of_the_page(browser, team):
     told = [link["href"][1:] for link in page.select(".errors a")]
     places = [each["id"] for each in page.select("main [id]") if each["id"] in told]
     assert told == places
-    assert len(told) == 7
+    assert len(told) == 8
 
 
 @pytest.mark.parametrize(

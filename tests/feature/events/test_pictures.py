@@ -119,3 +119,10 @@ def test_a_former_picture_is_not_served_any_more(browser, session, fair, replace
     browser.get("files.show", id=former, expect=404)
     session.refresh(fair)
     assert (fair.picture_id is not None) == replaces
+
+
+@pytest.mark.parametrize("field", DESCRIBED)
+def test_a_picture_that_is_described_and_not_chosen_is_missed(browser, session, team, field):
+    page = browser.fill("events.make_event", TERMS | {field: DESCRIBED[field]}, expect=422)
+    assert "Choose the picture again" in page.select_one("#picture-error").text
+    assert session.scalar(select(Event)) is None

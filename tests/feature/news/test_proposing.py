@@ -50,8 +50,9 @@ def test_a_proposal_is_received_and_stands_on_both_desks(ours, theirs, session, 
     assert [a.text for a in ours.get("news.proposals").select(".rows a")] == ["We won a prize"]
 
 
-def test_a_picture_that_a_preview_lost_is_missed(ours, session):
-    described = WORDS | {"alternative": "The prize"}
+@pytest.mark.parametrize("field", ["alternative", "credit"])
+def test_a_picture_that_a_preview_lost_is_missed(ours, session, field):
+    described = WORDS | {field: "The prize"}
     page = ours.fill("news.propose", described, expect=422)
     assert "Choose the picture again" in page.select_one("#picture-error").text
     assert session.scalars(select(Article)).all() == []
