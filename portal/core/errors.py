@@ -9,6 +9,13 @@ T = TypeVar("T")
 
 NO_PERMISSION = Sentence(N_("You do not have permission to do this."))
 
+SENT_BEFORE = Sentence(
+    N_(
+        "This page was sent before with other answers, and those are saved. What stands here now is"
+        " not. Send it again only if you want both."
+    )
+)
+
 
 class Refused(Exception):
     """A request understood and turned down, for a reason fit to show the person who made it."""
@@ -43,6 +50,13 @@ class Mistake(Refused):
     def __init__(self, field: str, reason: Sentence) -> None:
         super().__init__(reason)
         self.field = field
+
+
+class SentBefore(Mistake):
+    """The key of a form has made a row already, from other answers."""
+
+    def __init__(self) -> None:
+        super().__init__("key", SENT_BEFORE)
 
 
 class Clash(Refused):

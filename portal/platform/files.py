@@ -6,7 +6,7 @@ left: no place, no camera, no script. This is heavy work and belongs before the 
 
 import logging
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from hashlib import sha256
@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING
 from unicodedata import normalize
 from uuid import UUID
 
+from sqlalchemy import select
 from uuid_utils.compat import uuid7
 
 from portal.core.errors import Refused
@@ -293,6 +294,11 @@ def keep(upload: Upload, *, owner_type: str, owner_id: UUID, actor: Actor | None
     db.session.add(row)
     db.session.flush()
     return row
+
+
+def named_keys(keys: Collection[str]) -> set[str]:
+    """Return those of some keys in the store that a row names."""
+    return set(db.session.scalars(select(StoredFile.key).where(StoredFile.key.in_(keys))))
 
 
 def discard(row: StoredFile) -> None:

@@ -19,11 +19,20 @@ def is_repeat(key: UUID | None, *content: object, now: datetime) -> bool:
 
     A page that is opened anew has another key. A deed that is refused takes the note back.
     """
-    if key is None:
-        return False
-    subject_id = uuid5(key, repr(content))
-    note = insert(Reminder).values(subject_id=subject_id, rule=RULE, sent_at=now, version=1)
-    return db.session.scalar(note.on_conflict_do_nothing().returning(Reminder.id)) is None
+    return key is not None and not add_notes(uuid5(key, repr(content)), now=now)
+
+
+def was_sent_otherwise(key: UUID, *content: object, now: datetime) -> bool:
+    """Note that a form was sent; tell whether its key is known and its content is new."""
+    with_content = uuid5(key, repr(content))
+    return add_notes(uuid5(key, ""), with_content, now=now) == {with_content}
+
+
+def add_notes(*subject_ids: UUID, now: datetime) -> set[UUID]:
+    """Note some subjects, and return those that had no note."""
+    rows = [{"subject_id": id, "rule": RULE, "sent_at": now, "version": 1} for id in subject_ids]
+    notes = insert(Reminder).values(rows).on_conflict_do_nothing()
+    return set(db.session.scalars(notes.returning(Reminder.subject_id)))
 
 
 def forget_old_forms(*, now: datetime) -> None:

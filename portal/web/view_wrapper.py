@@ -1,6 +1,6 @@
 """What every guard does around its view: load, permit, read the form, act, commit."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Container
 from functools import wraps
 
 from flask import Response, flash, make_response, request
@@ -15,7 +15,8 @@ from portal.platform.database import begin, lock_by_name
 from portal.platform.locks import lock_account
 from portal.web import confirmation, form_rates, unsent_forms
 from portal.web.forms.form import Form
-from portal.web.forms.uploads import discard_files, store_files
+from portal.web.forms.resending import require_same_answers
+from portal.web.forms.uploads import discard_files, kept_files, store_files
 
 SAFE = {"GET", "HEAD", "OPTIONS"}
 
@@ -126,22 +127,12 @@ class Visit:
 
     def write(self) -> Response:
         """Do the deed and keep it; a mistake that only the deed could find goes to its field."""
-        actor = find_actor()
-        forget_rights()
-        db.session.rollback()
+        kept: Container[str] = ()
         try:
-            if self.form is not None:
-                store_files(self.form)  # while no transaction waits for the store
-            begin(writing=True)
-            if token := request.form.get("csrf_token"):  # a double click's second half waits here
-                lock_by_name(request.path + token)
-            if actor:
-                lock_account(actor.id, shared=True)
-            subjects = self.again(*self.seen) if self.again else self.enter(**self.address)
-            response = self.answer(subjects)
+            response = self.answer(self.begin_writing())
             if response.status_code < 400:
+                kept = kept_files(self.form) if self.form is not None else ()
                 db.session.commit()
-            return response
         except Exception as failure:
             if self.form is None or outages.is_unsure(failure):
                 raise
@@ -150,6 +141,27 @@ class Visit:
             if not isinstance(failure, Mistake | Clash):
                 raise
             return self.explain(self.form, failure)
+        if self.form is not None:
+            db.session.rollback()  # no transaction waits for the store
+            discard_files(self.form, but=kept)
+        return response
+
+    def begin_writing(self) -> tuple[object, ...]:
+        """Store the files, begin the transaction, and return the subjects as they are in it."""
+        actor = find_actor()
+        forget_rights()
+        db.session.rollback()
+        if self.form is not None:
+            store_files(self.form)  # while no transaction waits for the store
+        begin(writing=True)
+        if token := request.form.get("csrf_token"):  # a double click's second half waits here
+            lock_by_name(request.path + token)
+        if actor:
+            lock_account(actor.id, shared=True)
+        subjects = self.again(*self.seen) if self.again else self.enter(**self.address)
+        if self.form is not None:
+            require_same_answers(self.form)
+        return subjects
 
     def explain(self, form: Form, refusal: Mistake | Clash) -> Response:
         """Show the form again with what was typed, and what is wrong beside it."""

@@ -5,10 +5,10 @@ from uuid import uuid4
 import pytest
 from lxml.html import document_fromstring
 
-from portal.web.forms.fields import NewKey
+from portal.web.forms.fields import FormKey, NewKey
 from portal.web.unsent_forms import fields_of
 from tests.architecture.sample_portal import SamplePortal
-from tests.architecture.visits import ROWS, has_page, who_may
+from tests.architecture.visits import ROWS, has_page, other_answer, who_may
 
 #: Nothing else keeps these from making a second row.
 NEED_A_KEY = {
@@ -31,9 +31,9 @@ STAY_OPEN = {
 }  # fmt: skip
 
 
-def has_key(sample: SamplePortal, endpoint: str) -> bool:
+def has_key(sample: SamplePortal, endpoint: str, kind=FormKey) -> bool:
     """Tell whether the form of an address names what it makes."""
-    return "key" in fields_of(sample.app.view_functions[endpoint].__form__, NewKey)
+    return "key" in fields_of(sample.app.view_functions[endpoint].__form__, kind)
 
 
 @pytest.mark.usefixtures("no_throttle")
@@ -54,6 +54,34 @@ def test_a_form_with_a_key_that_is_sent_again_adds_nothing(sample: SamplePortal,
                     sample.post(path, body | {"key": str(uuid4())}, kind=who_may(row))
                     letters = sample.changed_rows()["outgoing_mail"]
                     assert len(letters) == 2 * len(once["outgoing_mail"])
+            finally:
+                sample.restore()
+
+
+def changed_answers(sample: SamplePortal, row, body: dict):
+    """Yield the answers with one of them changed, for each field of the page."""
+    page = document_fromstring(sample.open("GET", sample.path_of(row), kind=who_may(row)).text)
+    for control in page.xpath("//form[input[@name='key']]//*[@name]"):
+        name = control.get("name")
+        if control.tag != "button" and (other := other_answer(control, body.get(name, ""))):
+            yield body | {name: other}
+
+
+@pytest.mark.usefixtures("no_throttle")
+def test_other_answers_under_a_used_key_come_back(sample: SamplePortal, subtests) -> None:
+    actions = [row for row in ROWS if row.method == "POST" and row.status(who_may(row)) < 400]
+    for row in actions:
+        if not has_page(row) or not has_key(sample, row.endpoint, NewKey):
+            continue
+        with subtests.test(str(row)):
+            path, body = sample.path_of(row), sample.resolve(row.to.body) | {"key": str(uuid4())}
+            try:
+                others = [*changed_answers(sample, row, body)]
+                sample.post(path, body, kind=who_may(row))
+                once = sample.changed_rows("throttle")
+                pages = (sample.post(path, other, kind=who_may(row)).text for other in others)
+                assert any("sent before with other answers" in page for page in pages)
+                assert sample.changed_rows("throttle") == once
             finally:
                 sample.restore()
 

@@ -1,32 +1,13 @@
 """Who saves a form that was opened before a colleague saved theirs is shown what would be lost."""
 
-from datetime import date, timedelta
-
 import pytest
 from lxml.html import document_fromstring
 
 from portal.web.forms.form import EditedVersion
 from portal.web.unsent_forms import fields_of
 from tests.architecture.sample_portal import SamplePortal
-from tests.architecture.visits import ROWS, has_page, who_may
+from tests.architecture.visits import ROWS, has_page, other_answer, who_may
 from tests.support.browser import data_to_submit
-
-
-def other_answer(control, answer):
-    """Return another answer for a control, or None where none is easily made."""
-    kind = control.get("type")
-    if control.tag == "select":
-        return next((each for each in control.value_options if each and each != answer), None)
-    if kind == "checkbox":
-        ticked = [answer] if isinstance(answer, str) else answer or []
-        return sorted({*ticked} ^ {control.get("value")})
-    if kind == "radio":  # one that is not answered replaces nothing
-        return None if answer in {None, control.get("value")} else control.get("value")
-    if kind == "date":
-        return str(date.fromisoformat(answer) + timedelta(days=1)) if answer else "2035-01-01"
-    if kind in {"hidden", "file", "submit", "datetime-local"} or not isinstance(answer, str):
-        return None
-    return str(int(answer) + 1) if answer.isdigit() else f"{answer}x"
 
 
 def on_screen(sample, path, kind):

@@ -1,6 +1,7 @@
 """Who is sent to which address: what the tests of all pages and all forms share."""
 
 from collections.abc import Sequence
+from datetime import date, timedelta
 from typing import Any
 
 import pytest
@@ -89,3 +90,20 @@ def readers(row: Row) -> list[str]:
     """Return the least and the most privileged of those who may open a page."""
     may = [kind for kind in row.those_who(get_in=True) if row.status(kind) == 200]
     return list(dict.fromkeys([may[0], may[-1]])) if may else []
+
+
+def other_answer(control, answer):
+    """Return another answer for a control, or None where none is easily made."""
+    kind = control.get("type")
+    if control.tag == "select":
+        return next((each for each in control.value_options if each and each != answer), None)
+    if kind == "checkbox":
+        ticked = [answer] if isinstance(answer, str) else answer or []
+        return sorted({*ticked} ^ {control.get("value")})
+    if kind == "radio":  # one that is not answered replaces nothing
+        return None if answer in {None, control.get("value")} else control.get("value")
+    if kind == "date":
+        return str(date.fromisoformat(answer) + timedelta(days=1)) if answer else "2035-01-01"
+    if kind in {"hidden", "file", "submit", "datetime-local"} or not isinstance(answer, str):
+        return None
+    return str(int(answer) + 1) if answer.isdigit() else f"{answer}x"

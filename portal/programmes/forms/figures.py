@@ -23,7 +23,7 @@ from portal.programmes.rules.figure_times import OVER
 from portal.programmes.rules.figure_values import guess_meant, is_counted_whole, read_figure
 from portal.programmes.service.figure_answers import SubmittedAnswer, SubmittedFigure
 from portal.web.forms.addresses import ADDRESS
-from portal.web.forms.fields import DisplayValue, MaxLength, NewKey, Prose, Trimmed
+from portal.web.forms.fields import DisplayValue, FormKey, MaxLength, Prose, Trimmed
 from portal.web.forms.form import BlankForm, EditedVersion, Form
 from portal.web.forms.words import WordField, choices
 
@@ -361,7 +361,7 @@ class HandOverForm(BlankForm):
         _("Take back the links that were sent on before"),
         description=_("Tick this if one went to a wrong address."),
     )
-    key = NewKey()
+    key = FormKey()
 
     figure_request: FigureRequest
 

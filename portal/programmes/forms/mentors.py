@@ -21,7 +21,7 @@ from portal.programmes.rules.mentors import Candidate, propose
 from portal.programmes.service.mentorings import Terms
 from portal.programmes.service.mentors import Absence, Profile, profile_values
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import DayField, MaxLength, NewKey, Prose, Trimmed
+from portal.web.forms.fields import DayField, FormKey, MaxLength, Prose, Trimmed
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.newcomers import InvitationForm
 from portal.web.forms.words import WordField, choices
@@ -32,7 +32,7 @@ TEXT = MaxLength(2000)
 class InviteMentorForm(InvitationForm):
     """Whom to ask to be a mentor."""
 
-    key = NewKey()
+    key = FormKey()
 
 
 class ProfileForm(Form):

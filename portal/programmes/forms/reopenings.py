@@ -11,7 +11,7 @@ from wtforms.widgets import CheckboxInput, ListWidget
 from portal.models import Application
 from portal.platform.language import localized_text
 from portal.programmes.queries.answers import sections_of
-from portal.web.forms.fields import MaxLength, NewKey, Prose
+from portal.web.forms.fields import FormKey, MaxLength, Prose
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.times import ZonedField, ZonedForm
 
@@ -39,7 +39,7 @@ class ReopenForm(ReasonInBothLanguages, ZonedForm):
         description=_("After that it is closed again by itself."),
         validators=[InputRequired(_("Choose until when they can send."))],
     )
-    key = NewKey()
+    key = FormKey()
 
     @classmethod
     def about(cls, application: Application, **_kwargs: object) -> Self:

@@ -76,8 +76,8 @@ class Trimmed(StringField):  # type: ignore[misc]  # WTForms has no type hints
         self.data = " ".join((self.data or "").split())
 
 
-class NewKey(HiddenField):  # type: ignore[misc]  # WTForms has no type hints
-    """The key of what a form makes. A button that is pressed twice then makes it once."""
+class FormKey(HiddenField):  # type: ignore[misc]  # WTForms has no type hints
+    """Tells one opening of a form from another, so that a deed knows a second press."""
 
     data: UUID
 
@@ -90,6 +90,10 @@ class NewKey(HiddenField):  # type: ignore[misc]  # WTForms has no type hints
             self.data = UUID(valuelist[0])
         except (ValueError, IndexError):
             self.data = uuid7()
+
+
+class NewKey(FormKey):
+    """The key of what a form makes. A button that is pressed twice then makes it once."""
 
 
 class OneTimeCode(Trimmed):

@@ -1,6 +1,6 @@
 """The base of every form: how it is read, and how it is shown again."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import cache
 from typing import Any, Self
 
@@ -10,6 +10,7 @@ from flask_babel import lazy_gettext as _
 from flask_wtf import FlaskForm
 from flask_wtf.file import FileField
 from markupsafe import Markup, escape
+from uuid_utils.compat import uuid7
 from werkzeug.datastructures import CombinedMultiDict, MultiDict
 from wtforms import Field, PasswordField, SelectField, SelectMultipleField
 from wtforms.fields.choices import Choice
@@ -17,11 +18,11 @@ from wtforms.fields.core import UnboundField
 from wtforms.i18n import messages_path
 from wtforms.widgets import HiddenInput, Select
 
-from portal.core.errors import Clash, Mistake, TooOften
+from portal.core.errors import Clash, Mistake, SentBefore, TooOften
 from portal.core.legible import legible, without_controls
 from portal.platform import language
 from portal.platform.language import OtherLanguage, translate_sentence
-from portal.web.forms.fields import DisplayValue, NewKey, WholeField
+from portal.web.forms.fields import DisplayValue, FormKey, WholeField
 
 
 @cache
@@ -63,6 +64,8 @@ class Form(FlaskForm):  # type: ignore[misc]  # Flask-WTF has no type hints
     accepted: bool = False
     was_saved: bool = False
     theirs: Mapping[str, object] = {}
+    #: Files that `read` put in the store; those that the deed does not keep are taken out again.
+    keys_of_copies: Sequence[str] = ()
 
     class Meta(FlaskForm.Meta):  # type: ignore[misc]  # as above
         """How a form reads what was sent."""
@@ -140,6 +143,10 @@ class Form(FlaskForm):  # type: ignore[misc]  # Flask-WTF has no type hints
         if isinstance(refusal, Clash):
             self.clash(refusal)
             return
+        if isinstance(refusal, SentBefore):
+            self[refusal.field].data = uuid7()
+            self.say_saved(translate_sentence(refusal.reason))
+            return
         field = self[refusal.field] if refusal.field in self else next(iter(self), None)
         if field is None:
             self.form_errors.append(translate_sentence(refusal.reason))
@@ -196,7 +203,7 @@ class BlankForm(Form):
 class KeyedButton(BlankForm):
     """A button that asks nothing, and does its work once though it is pressed twice."""
 
-    key = NewKey()
+    key = FormKey()
 
 
 class EditedVersion(DisplayValue, WholeField):

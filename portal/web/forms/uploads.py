@@ -1,8 +1,7 @@
 """Fields for files and pictures."""
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from contextlib import suppress
-from dataclasses import replace
 from typing import Any
 
 from flask import request
@@ -62,13 +61,24 @@ def store_files(form: Form) -> None:
             raise Mistake(field.short_name, NOT_STORED) from error
 
 
-def discard_files(form: Form) -> None:
-    """Take back what was stored for a deed that was refused; what stays costs space alone."""
-    for field, upload in uploads(form):
-        if upload.key:
-            with suppress(Unavailable):
-                files.remove_bytes(upload.key)
-            field.upload = replace(upload, key="")
+def stored_keys(form: Form) -> list[str]:
+    """Return where the files that a form brings or has copied are stored."""
+    sent = [upload.key for _field, upload in uploads(form) if upload.key]
+    return [*sent, *form.keys_of_copies]
+
+
+def kept_files(form: Form) -> Container[str]:
+    """Return the keys of a form's files that its deed kept; a second press keeps none."""
+    keys = stored_keys(form)
+    return files.named_keys(keys) if keys else ()
+
+
+def discard_files(form: Form, *, but: Container[str] = ()) -> None:
+    """Take back what was stored and not kept: no deletion or erasure would find it later."""
+    with suppress(Unavailable):
+        for key in stored_keys(form):
+            if key not in but:
+                files.remove_bytes(key)
 
 
 def uploads(form: Form) -> Iterator[tuple[UploadField, files.Upload]]:

@@ -37,6 +37,7 @@ class BeginForm(Form):
         super().read()
         if self.accepted:
             self.copies = copied_documents.copy_earlier_documents(now=request_time())
+            self.keys_of_copies = [copy.upload.key for copy in self.copies]
 
 
 class VisitForm(Form):
@@ -184,3 +185,4 @@ class FreezeForm(Form):
             filed = copied_documents.copy_filed_documents(self.assessment)
             self.values, lists = whole_lists.work_out(self.assessment, now=request_time())
             self.copies = [*filed, *lists]
+            self.keys_of_copies = [copy.upload.key for copy in self.copies]

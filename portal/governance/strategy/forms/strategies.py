@@ -44,6 +44,7 @@ from portal.web.forms.choices import as_optional_id, keep_choice
 from portal.web.forms.fields import (
     SIGNED_NUMBER,
     DayField,
+    FormKey,
     MarkedText,
     MaxLength,
     NewKey,
@@ -283,7 +284,7 @@ class UpdateForm(Form):
         description=_("What was done, or what stands in the way. Readers of the strategy see it."),
         validators=[MaxLength(1000)],
     )
-    key = NewKey()
+    key = FormKey()
     measured = False
     measure = ""
 

@@ -25,7 +25,7 @@ from portal.models import Person
 from portal.platform import language, passwords
 from portal.platform.auth.who import current_actor
 from portal.platform.language import NAMES, translate_sentence
-from portal.web.forms.fields import MaxLength, NewKey
+from portal.web.forms.fields import FormKey, MaxLength
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.times import zone_choices
 
@@ -44,7 +44,7 @@ class SignUpForm(Form):
         [InputRequired(_("To have an account you must accept the terms."))],
     )
     texts = TextsField()
-    key = NewKey()
+    key = FormKey()
     password_hash = ""
 
     @classmethod
@@ -115,7 +115,7 @@ class VerifyAgainForm(Form):
     """Ask for the letter once more: to the first address, or to another that is named."""
 
     address = HiddenField()
-    key = NewKey()
+    key = FormKey()
 
     def read(self) -> None:
         """Count the letter."""
@@ -128,7 +128,7 @@ class ForgottenForm(Form):
     """Ask for a letter that lets you choose a new password."""
 
     email = email_field(_("Your e-mail address"))
-    key = NewKey()
+    key = FormKey()
 
     def read(self) -> None:
         """Count the letter, whether the address is known or not."""
@@ -140,7 +140,7 @@ class ForgottenForm(Form):
 class AnotherLinkForm(Form):
     """Ask for such a letter again, on the page of a link that no longer works."""
 
-    key = NewKey()
+    key = FormKey()
     address = ""
 
     @classmethod

@@ -7,7 +7,7 @@ from portal.members.accounts.forms.fields import email_field
 from portal.models import AddressClaim
 from portal.platform import limits, throttle
 from portal.platform.auth.who import current_actor
-from portal.web.forms.fields import NewKey
+from portal.web.forms.fields import FormKey
 from portal.web.forms.form import Form
 
 [BY_ONE] = limits.ADD_ADDRESS.allowed
@@ -22,7 +22,7 @@ def count_letters(address: str) -> None:
 class AddressForm(Form):
     """Another address of one's own."""
 
-    key = NewKey()
+    key = FormKey()
     email = email_field(
         _("Another e-mail address of yours"),
         description=_("We send an e-mail there. The address counts once you press its button."),
@@ -38,7 +38,7 @@ class AddressForm(Form):
 class AgainForm(Form):
     """Have the letter sent once more."""
 
-    key = NewKey()
+    key = FormKey()
     claim: AddressClaim
 
     @classmethod

@@ -17,7 +17,7 @@ from portal.members.accounts.issuers import Attempt, IssuerClaims
 from portal.members.accounts.rules import sign_in_links
 from portal.platform import limits, throttle, tokens
 from portal.platform.auth.who import request_time
-from portal.web.forms.fields import NewKey
+from portal.web.forms.fields import FormKey
 from portal.web.forms.form import Form
 
 #: Session keys: the mark of a browser that asked for a link, and its OpenID Connect attempt.
@@ -63,7 +63,7 @@ class LinkForm(Form):
     """Ask for a link that signs one in."""
 
     email = email_field(_("Your e-mail address"))
-    key = NewKey()
+    key = FormKey()
 
     def read(self) -> None:
         """Count the letter, whether the address is known or not."""

@@ -8,7 +8,7 @@ from wtforms.validators import InputRequired
 
 from portal.members.accounts.forms import throttling
 from portal.models import StaffRole
-from portal.web.forms.fields import NewKey
+from portal.web.forms.fields import FormKey
 from portal.web.forms.form import BlankForm, Form
 from portal.web.forms.newcomers import InvitationForm
 from portal.web.forms.words import WordField
@@ -47,7 +47,7 @@ class InviteStaffForm(InvitationForm):
     """Give somebody a role by their address, whether or not they have an account."""
 
     role = staff_role_field()
-    key = NewKey()
+    key = FormKey()
 
 
 class UnlockForm(Form):

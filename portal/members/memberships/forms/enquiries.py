@@ -7,14 +7,14 @@ from portal.members.accounts.forms import throttling
 from portal.members.accounts.forms.fields import email_field, line_field, name_field, text_field
 from portal.members.memberships.service import enquiries
 from portal.platform import language
-from portal.web.forms.fields import NewKey
+from portal.web.forms.fields import FormKey
 from portal.web.forms.form import Form
 
 
 class EnquiryForm(Form):
     """Tell the cluster that you would like to join."""
 
-    key = NewKey()
+    key = FormKey()
     organisation_name = line_field(
         _("Your organisation"),
         InputRequired(_("Write the name of your organisation.")),

@@ -16,7 +16,6 @@ from portal.excellence.assessments.queries.results import results_by_year
 from portal.excellence.assessments.service import packs, reminders
 from portal.extensions import db
 from portal.models import (
-    Assessment,
     AssessmentDocument,
     AssessmentPack,
     AssessmentScore,
@@ -31,22 +30,7 @@ from portal.models import (
 from portal.platform import files, jobs
 from portal.platform.database import transaction
 from tests.factories.base import days
-
-PDF = b"%PDF-1.4 our statutes"
-
-
-@pytest.fixture
-def ready(browser, session, make, office, indicators):
-    """An assessment with a document and a note, two and a half weeks before its visit."""
-    browser.press("assessments.index", "Begin to get ready")
-    assessment = session.scalars(select(Assessment)).one()
-    assessment.visit_starts_at, assessment.visit_ends_at = days(17), days(19)
-    session.commit()
-    sent = {"title": "Vedtekter på norsk", "file": (BytesIO(PDF), "vedtekter.pdf")}
-    browser.send("assessments.add_document", sent, id=assessment.id, position=2)
-    note = {"own_points": "3", "own_note": "All have signed."}
-    browser.fill("assessments.question", note, id=assessment.id, position=1)
-    return assessment
+from tests.feature.excellence.assessments.conftest import PDF
 
 
 def work_off(app):
@@ -413,53 +397,6 @@ def test_experts_open_the_files_of_their_evidence_until_the_visit_ends_and_no_ot
     browser.sign_in(office)
     for id in own + closed:
         browser.get("files.show", id=id)
-
-
-def test_what_is_filed_for_an_indicator_is_copied_and_may_be_replaced_later(
-    app, browser, session, ready, office, indicators
-):
-    stored = filed(app, office, indicators[2].code)
-    assert "Action plan" in browser.get("assessments.question", id=ready.id, position=3).text
-    browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
-    with app.app_context(), transaction():
-        document = db.session.scalars(select(EvidenceDocument)).one()
-        document.file_id = None
-        db.session.flush()
-        files.discard(db.session.get_one(StoredFile, stored))
-    work_off(app)
-    page = browser.get("assessments.pack_question", id=ready.id, position=3)
-    [link] = [each for each in page.select("main a") if each.text == "Action plan"]
-    browser.open("GET", link["href"])
-    assert browser.response.data == PDF
-
-
-def test_what_has_run_out_shows_nothing_and_goes_to_no_expert(
-    app, browser, session, ready, office, indicators
-):
-    filed(app, office, indicators[2].code, until=-1)
-    shown = browser.get("assessments.question", id=ready.id, position=3)
-    assert "This has run out, and experts do not get it." in shown.text
-    browser.fill("assessments.question", {"own_points": "2"}, id=ready.id, position=3)
-    left = browser.get("assessments.freeze", id=ready.id).select_one("main").text
-    assert "Not answered yet: 29 of 31 questions" in left
-    assert "1.3 Question 3" in left
-    browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
-    pack = session.scalars(select(AssessmentPack)).one()
-    assert pack.content["questions"][2]["documents"] == []
-
-
-def test_what_is_filed_is_enclosed_once_after_frozen_evidence_was_given_up(
-    app, browser, session, ready, office, indicators
-):
-    filed(app, office, indicators[2].code)
-    browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
-    browser.send("assessments.give_up", {"reason": "The experts cannot come"}, id=ready.id)
-    browser.press("assessments.index", "Begin to get ready")
-    newer = session.scalars(select(Assessment).where(Assessment.id != ready.id)).one()
-    newer.visit_starts_at, newer.visit_ends_at = days(17), days(19)
-    browser.press("assessments.freeze", "Freeze the evidence", id=newer.id)
-    pack = session.scalars(select(AssessmentPack).filter_by(assessment_id=newer.id)).one()
-    assert [len(each["documents"]) for each in pack.content["questions"][1:3]] == [1, 1]
 
 
 def test_a_draft_with_a_contract_is_no_initiative_under_way(make, session, app):

@@ -1,0 +1,76 @@
+"""What is filed for an indicator is copied into the evidence when that is frozen."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.extensions import db
+from portal.models import (
+    Assessment,
+    AssessmentPack,
+    EvidenceDocument,
+    StoredFile,
+)
+from portal.platform import files
+from portal.platform.database import transaction
+from tests.factories.base import days
+from tests.feature.excellence.assessments.conftest import PDF
+from tests.feature.excellence.assessments.test_evidence import filed, work_off
+from tests.support.overlaps import click_twice
+
+
+def test_what_is_filed_for_an_indicator_is_copied_and_may_be_replaced_later(
+    app, browser, session, ready, office, indicators
+):
+    stored = filed(app, office, indicators[2].code)
+    assert "Action plan" in browser.get("assessments.question", id=ready.id, position=3).text
+    browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
+    with app.app_context(), transaction():
+        document = db.session.scalars(select(EvidenceDocument)).one()
+        document.file_id = None
+        db.session.flush()
+        files.discard(db.session.get_one(StoredFile, stored))
+    work_off(app)
+    page = browser.get("assessments.pack_question", id=ready.id, position=3)
+    [link] = [each for each in page.select("main a") if each.text == "Action plan"]
+    browser.open("GET", link["href"])
+    assert browser.response.data == PDF
+
+
+@pytest.mark.on_postgresql
+def test_freezing_twice_at_once_leaves_no_copies(app, browser, session, ready, office, indicators):
+    filed(app, office, indicators[2].code)
+    with app.app_context():
+        before = set(files.every_key())
+    click_twice(app, browser, "assessments.freeze", {}, id=ready.id)
+    named = set(session.scalars(select(StoredFile.key)))
+    with app.app_context():
+        assert set(files.every_key()) - before == named - before != set()
+
+
+def test_what_has_run_out_shows_nothing_and_goes_to_no_expert(
+    app, browser, session, ready, office, indicators
+):
+    filed(app, office, indicators[2].code, until=-1)
+    shown = browser.get("assessments.question", id=ready.id, position=3)
+    assert "This has run out, and experts do not get it." in shown.text
+    browser.fill("assessments.question", {"own_points": "2"}, id=ready.id, position=3)
+    left = browser.get("assessments.freeze", id=ready.id).select_one("main").text
+    assert "Not answered yet: 29 of 31 questions" in left
+    assert "1.3 Question 3" in left
+    browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
+    pack = session.scalars(select(AssessmentPack)).one()
+    assert pack.content["questions"][2]["documents"] == []
+
+
+def test_what_is_filed_is_enclosed_once_after_frozen_evidence_was_given_up(
+    app, browser, session, ready, office, indicators
+):
+    filed(app, office, indicators[2].code)
+    browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
+    browser.send("assessments.give_up", {"reason": "The experts cannot come"}, id=ready.id)
+    browser.press("assessments.index", "Begin to get ready")
+    newer = session.scalars(select(Assessment).where(Assessment.id != ready.id)).one()
+    newer.visit_starts_at, newer.visit_ends_at = days(17), days(19)
+    browser.press("assessments.freeze", "Freeze the evidence", id=newer.id)
+    pack = session.scalars(select(AssessmentPack).filter_by(assessment_id=newer.id)).one()
+    assert [len(each["documents"]) for each in pack.content["questions"][1:3]] == [1, 1]
