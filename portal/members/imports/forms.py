@@ -36,7 +36,7 @@ from portal.models import AffiliationRole, MemberImport, OrganisationKind, SizeC
 from portal.platform.cluster import tiers
 from portal.platform.language import NAMES, localized_text, translate
 from portal.platform.versions import short_hash
-from portal.web.forms.fields import DayField, Label, NewKey, Trimmed, WholeField
+from portal.web.forms.fields import DayField, FormKey, Label, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.uploads import UploadField
 from portal.web.forms.words import choices
@@ -94,7 +94,7 @@ class ImportForm(Form):
         _("Sheet of the workbook"),
         description=_("Only if several sheets hold lists. Left empty, we read the longest."),
     )
-    key = NewKey()
+    key = FormKey()  # another file or sheet begins another import, without a question
 
     @classmethod
     def about(cls, *_subjects: object) -> Self:

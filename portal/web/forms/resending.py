@@ -14,10 +14,11 @@ from portal.web.forms.uploads import uploads
 
 
 def require_same_answers(form: Form) -> None:
-    """Raise SentBefore where the deed would find its first row, and drop the new answers."""
+    """Raise SentBefore if the key was used with other answers: the deed would ignore these."""
     key = getattr(form, "key", None)
     if not isinstance(key, NewKey):
         return
+    # The inputs of a nested form are named "<field>-…".
     typed = sorted(each for each in request.form.lists() if each[0].partition("-")[0] in form)
     chosen = [sha256(upload.content).hexdigest() for _field, upload in uploads(form)]
     actor = find_actor()

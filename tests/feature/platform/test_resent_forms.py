@@ -3,6 +3,7 @@
 from io import BytesIO
 
 import pytest
+from openpyxl import Workbook
 from sqlalchemy import select
 
 from portal.models import AgendaItem, StoredFile
@@ -59,3 +60,20 @@ def test_what_both_presses_say_is_shown_once(browser, add_item):
     add_item()
     add_item()
     assert len(browser.open("GET", browser.response.location).select(".banner--good")) == 1
+
+
+def test_who_goes_back_for_another_sheet_begins_another_import(browser, make):
+    book, saved = Workbook(), BytesIO()
+    for title in ("Members", "Partners"):
+        sheet = book.create_sheet(title)
+        sheet.append(["Name", "Town"])
+        sheet.append([f"{title} AS", "Bergen"])
+    book.save(saved)
+    browser.sign_in(make.staff("membership"))
+    key = browser.get("members.new_import").select_one("[name=key]")["value"]
+    imports = set()
+    for title in ("Members", "Partners"):
+        file = (BytesIO(saved.getvalue()), "lists.xlsx")
+        browser.send("members.new_import", {"key": key, "sheet": title, "file": file})
+        imports.add(browser.response.location)
+    assert len(imports) == 2
