@@ -12,6 +12,7 @@ COMMANDS = {
     "demo": "portal.cli.demo:demo",
     "members": "portal.cli.members:members",
     "events": "portal.cli.events:events",
+    "files": "portal.cli.files:files",
     "prepare": "portal.cli.prepare:prepare",
     "permissions": "portal.cli.permissions:permissions",
     "programmes": "portal.cli.programmes:programmes",

@@ -339,7 +339,7 @@ def read_small(row: StoredFile) -> bytes:
 
 
 def every_key() -> Iterator[str]:
-    """Name everything in the store, for backups."""
-    for batch in store().list():
+    """Name everything in the store."""
+    for batch in store(patient=True).list():
         for item in batch:
             yield str(item["path"])

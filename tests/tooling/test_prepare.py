@@ -268,6 +268,7 @@ def test_an_sqlite_that_is_too_old_is_told_in_one_sentence(opened, monkeypatch):
 NEED_A_PORTAL = [
     "backup saved.tar", "setup-code", "search rebuild", "events audit", "programmes audit",
     "members retention", "members take-factors kari@example.org", "demo load", "demo refresh",
+    "files orphans",
 ]  # fmt: skip
 
 

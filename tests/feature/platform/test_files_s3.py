@@ -8,11 +8,13 @@ import boto3
 import pytest
 from moto.server import ThreadedMotoServer
 from PIL import Image
+from uuid_utils.compat import uuid7
 
 from portal.extensions import db
 from portal.models import StoredFile
 from portal.platform import file_store, files, jobs
 from portal.platform.database import transaction
+from tests.factories.base import days
 
 PDF = b"%PDF-1.4\n1 0 obj\n<<>>\nendobj\ntrailer\n<<>>\n%%EOF"
 KEYS = {
@@ -77,3 +79,17 @@ def test_what_is_kept_in_a_bucket_comes_back_and_goes_with_its_row(app, bucket):
                 files.discard(db.session.get_one(StoredFile, id))
         jobs.drain()
         assert bucket() == []
+
+
+def test_an_orphan_is_deleted_from_a_bucket(app, session, make, bucket):
+    orphan, in_use = (
+        f"uploads/{uuid7(nanoseconds=int(days(day).timestamp() * 1e9)).hex}" for day in (-9, -2)
+    )
+    make.StoredFile(key=in_use)
+    session.commit()
+    with app.app_context():
+        for key in (orphan, in_use):
+            file_store.write(key, PDF)
+        app.test_cli_runner().invoke(args=["files", "orphans", "--clear"])
+        assert bucket() == [f"portal/{in_use}"]
+        file_store.delete(in_use)
