@@ -6,6 +6,7 @@ from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Row, Select, func, or_, select
+from sqlalchemy.orm import Mapped
 
 from portal.core.alphabet import name_key, organisation_key
 from portal.core.errors import Refused
@@ -149,7 +150,7 @@ def ended_in_merge(person_id: UUID, organisation_id: UUID) -> bool:
     return db.session.scalar(latest) == MERGE_REASON
 
 
-def select_affiliated(organisation_id: UUID, *, now: datetime) -> Select[Person]:
+def select_affiliated(organisation_id: UUID | Mapped[UUID], *, now: datetime) -> Select[Person]:
     """Select the people whose affiliation with an organisation is in force."""
     return (
         select(Person)

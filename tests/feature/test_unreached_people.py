@@ -1,8 +1,8 @@
-"""Whoever invites somebody, or arranges time with a mentor, reads whose letters come back."""
+"""Whoever invites, answers or arranges time with a mentor, reads whose letters come back."""
 
 import pytest
 
-from portal.models import CohortState, EmailAddress, ParticipationState
+from portal.models import ArticleState, CohortState, EmailAddress, ParticipationState
 from tests.factories.base import days
 
 pytestmark = pytest.mark.both_databases
@@ -165,3 +165,57 @@ def test_staff_read_which_company_misses_a_session(office, booked, bounce, is_re
     assert (warning in next_page(office)) != is_reached
     office.send("programmes.cancel_cohort_session", id=id)
     assert (warning in next_page(office)) != is_reached
+
+
+@pytest.mark.parametrize("endpoint", ["news.take_up", "news.decline"])
+@pytest.mark.parametrize("is_reached", [True, False])
+def test_an_editor_reads_whether_a_proposer_is_told(office, make, bounce, endpoint, is_reached):
+    company = make.Organisation()
+    author = make.colleague(company)
+    article = make.Article(state=ArticleState.PROPOSED, author=author, proposed_for_id=company.id)
+    if not is_reached:
+        bounce(author)
+    office.send(endpoint, {"reason": "It is an advertisement."}, id=article.id)
+    text = next_page(office)
+    assert ("proposer is told" in text, NOT_THE_COMPANY in text) == (is_reached, not is_reached)
+
+
+@pytest.mark.parametrize("is_reached", [True, False])
+def test_who_confirms_a_company_reads_whether_it_is_told(office, make, bounce, is_reached):
+    company = make.Organisation(confirmed_at=None)
+    administrator = make.colleague(company)
+    if not is_reached:
+        bounce(administrator)
+    office.send("members.confirm", slug=company.slug)
+    assert (NOT_THE_COMPANY in next_page(office)) != is_reached
+
+
+def test_who_answers_an_expert_reads_whether_it_is_sent(office, make, ola, bounce):
+    bounce(ola)
+    assessment = make.Assessment()
+    for traits, expected in (
+        ({}, "Your answer is sent."),
+        ({"person": ola}, NOT_OLA),
+        ({"ended_at": days(-1)}, "No letter is sent"),
+    ):
+        expert = make.AssessmentExpert(assessment=assessment, **traits)
+        question = make.ExpertQuestion(expert=expert)
+        office.fill("assessments.answer", {"answer": "All of them."}, id=question.id)
+        text = next_page(office)
+        assert expected in text
+        assert ("Your answer is sent." in text) == (not traits)
+
+
+def test_who_cancels_a_call_reads_which_applicants_are_not_told(office, make, bounce):
+    call = make.Call()
+    for name in ("Nobody", "Lead", "Representative"):
+        company = make.Organisation(display_name=f"{name} AS")
+        roles = {"Lead": "member", "Representative": "representative"}
+        people = {who: make.colleague(company, role) for who, role in roles.items()}
+        make.colleague(company, "member")  # gets no letters about the application
+        make.Application(call=call, organisation=company, lead=people["Lead"], reviewed=True)
+        for who in people.keys() - {name}:
+            bounce(people[who])
+    make.Application(reviewed=True)  # to another call, by a company without people
+    office.fill("programmes.cancel_call", {"reason": "No funds."}, id=call.id)
+    assert "Nobody can be written to at: Nobody AS." in next_page(office)

@@ -53,6 +53,10 @@ SAME_TICKET = Sentence(N_("This is the ticket already. Choose another."))
 FULL = Sentence(N_("This ticket is full, or others wait for it. You keep the ticket you have."))
 HAS_LEFT = Sentence(N_("They have left the organisation. It can register somebody anew."))
 NONE_APPROVED = N_("Nobody was approved, because %(name)s could not be. %(reason)s")
+REFERENCE_NOT_SAVED = Sentence(
+    N_("They are registered again already, without this reference. Open their new registration"
+       " and choose “Correct the details”.")
+)  # fmt: skip
 STILL_THERE = Sentence(N_("This registration has not ended."))
 
 
@@ -417,7 +421,16 @@ def reinstate(
         language=before.language,
         coordinator_id=before.registered_by_id if stays else None,
     )
-    return registrations.register(delegate.event, booking, actor=actor, now=now)
+    registration_id = registrations.register(delegate.event, booking, actor=actor, now=now)
+    if purchase_reference:
+        require_saved_reference(registration_id, purchase_reference)
+    return registration_id
+
+
+def require_saved_reference(registration_id: UUID, reference: str) -> None:
+    """Refuse a reference that came too late: a repeated registration keeps the one it has."""
+    if db.session.get_one(Registration, registration_id).purchase_reference != reference:
+        raise Mistake("purchase_reference", REFERENCE_NOT_SAVED)
 
 
 def token_to_reinstate(delegate: Delegate) -> str:

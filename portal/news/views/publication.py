@@ -20,6 +20,7 @@ from portal.news.views.blueprint import bp
 from portal.news.workflow import ARTICLE
 from portal.platform import language
 from portal.web.access import allows, current_actor, request_time
+from portal.web.flashes import flash_read_by
 
 
 def back_to(article: Article) -> ResponseReturnValue:
@@ -125,7 +126,8 @@ def restore(article: Article) -> ResponseReturnValue:
 def take_up(article: Article) -> ResponseReturnValue:
     """Make a draft of what a member proposed."""
     proposals.take_up(article, actor=current_actor(), now=request_time())
-    flash(_("It is a draft now, and its proposer is told."), "good")
+    readers = queries.proposers(article, now=request_time())
+    flash_read_by(readers, _("It is a draft now, and its proposer is told."))
     return back_to(article)
 
 
@@ -139,5 +141,6 @@ def decline(article: Article, form: DeclineForm) -> ResponseReturnValue:
         return form.page("news/manage/decline.html", article=article, newest=newest, closed=closed)
     reason = form.reason.data or ""
     proposals.decline(article, reason, actor=current_actor(), now=request_time())
-    flash(_("Its proposer is told why."), "good")
+    readers = queries.proposers(article, now=request_time())
+    flash_read_by(readers, _("Its proposer is told why."))
     return back_to(article)

@@ -1,6 +1,7 @@
 """What staff look up of calls and their terms."""
 
 from collections.abc import Sequence
+from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import Select, or_, select
@@ -12,6 +13,7 @@ from portal.models import (
     LIVE_STATES,
     PENDING_DECISIONS,
     Actor,
+    Affiliation,
     Application,
     ApplicationDecision,
     ApplicationState,
@@ -19,7 +21,12 @@ from portal.models import (
     CallState,
     Cohort,
     Criterion,
+    Organisation,
+    Person,
 )
+from portal.models.members.addresses import is_reachable
+from portal.models.members.people import is_notified
+from portal.platform.organisations import BINDING, select_affiliated
 from portal.platform.paging import Order, PageOfRows, page
 from portal.programmes.queries.extensions import select_extensions
 
@@ -118,3 +125,19 @@ def own_application(call: Call, organisation_id: UUID, *, actor: Actor) -> Appli
     )
     only = load_only(Application.id, Application.state, Application.reference)
     return db.session.scalar(statement.options(only, raiseload("*")))
+
+
+def open_applicants_without_reader(call: Call, *, actor: Actor, now: datetime) -> Sequence[str]:
+    """Name the companies with an open application where letters about it reach nobody."""
+    readers = (
+        select_affiliated(Application.organisation_id, now=now)
+        .where(Affiliation.role.in_(BINDING) | (Person.id == Application.lead_id))
+        .where(*is_notified(), is_reachable())
+    )
+    names = (
+        Application.visible_to(actor)
+        .join(Application.organisation)
+        .with_only_columns(Organisation.display_name)
+        .where(Application.call_id == call.id, Application.state.in_(CALLS_OFF), ~readers.exists())
+    )
+    return db.session.scalars(names.order_by(Organisation.name_key)).all()

@@ -29,6 +29,7 @@ from portal.programmes.rules import stages as stage_rules
 from portal.programmes.rules.conditions import conditions
 from portal.programmes.service import calls as service
 from portal.programmes.views.blueprint import bp
+from portal.programmes.views.flashes import warn_of_companies_without_reader
 from portal.programmes.workflow import CALL
 from portal.web.access import allows, current_actor, request_time
 from portal.web.forms.form import Form
@@ -215,14 +216,12 @@ def cancel_call(call: Call, form: CancelCallForm) -> ResponseReturnValue:
     if not form.accepted:
         closed = CALL.why_closed("cancel", call, actor=current_actor())
         return form.page("programmes/calls/cancel.html", call=call, closed=closed)
-    service.cancel_call(
-        call,
-        reason=form.reason.data or "",
-        by_language=form.reason_by_language(),
-        actor=current_actor(),
-        now=request_time(),
-    )
+    actor, now = current_actor(), request_time()
+    unreached = queries.open_applicants_without_reader(call, actor=actor, now=now)
+    reason, by_language = form.reason.data or "", form.reason_by_language()
+    service.cancel_call(call, reason=reason, by_language=by_language, actor=actor, now=now)
     flash(_("The call is cancelled, and all whose application was open are told."), "good")
+    warn_of_companies_without_reader(unreached)
     return redirect(url_for(".manage_call", id=call.id))
 
 

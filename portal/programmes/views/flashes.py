@@ -51,6 +51,12 @@ def flash_sides_told(
 def warn_of_unreached_companies(session: CohortSession) -> None:
     """Name the companies of a cohort that get no letter about a session to come."""
     now = request_time()
-    if session.starts_at > now and (names := companies_without_reader(session.cohort, now=now)):
+    if session.starts_at > now:
+        warn_of_companies_without_reader(companies_without_reader(session.cohort, now=now))
+
+
+def warn_of_companies_without_reader(names: Sequence[str]) -> None:
+    """Name the companies that get no letter although the others do."""
+    if names:
         listed = translate_sentence(list_names(names))
         flash(_("Nobody can be written to at: %(names)s.", names=listed), "warning")

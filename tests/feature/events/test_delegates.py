@@ -420,3 +420,18 @@ def test_what_is_wrong_with_a_chosen_substitute_is_said_at_the_choice(
     browser.sign_in(boss, now=NOW)
     page = browser.fill("events.substitute", {"who": str(odd.id)}, expect=422, id=place.id)
     assert page.select("#who-error")
+
+
+def test_registering_again_twice_says_that_another_reference_is_not_saved(
+    browser, make, session, ticket, company
+):
+    ticket.price_ore, ticket.vat_code = 100, VatCode.ZERO
+    place = make.delegate(ticket, "withdrawn", name="Liv", email="liv@x.no", organisation=company)
+    browser.sign_in(make.staff("events"), now=NOW)
+    for _press in range(2):
+        browser.fill("events.reinstate", {"purchase_reference": "PO 7"}, id=place.id)
+    page = browser.fill("events.reinstate", {"purchase_reference": "PO 8"}, expect=422, id=place.id)
+    assert "without this reference" in page.select_one("#purchase_reference-error").text
+    assert page.select_one("#purchase_reference")["value"] == "PO 8"
+    again = session.scalars(select(Delegate).filter_by(email="liv@x.no", state="confirmed")).one()
+    assert again.registration.purchase_reference == "PO 7"

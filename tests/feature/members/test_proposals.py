@@ -204,3 +204,19 @@ def test_a_first_number_is_not_lost_while_not_registered_stays_chosen(browser, m
     assert "where this number is registered" in page.select_one("#number-error").text
     browser.fill("members.identity", typed | {"number_kind": "norwegian"}, slug=startup.slug)
     assert startup.number == "312345676"
+
+
+@pytest.mark.parametrize("endpoint", ["members.accept_proposal", "members.decline_proposal"])
+@pytest.mark.parametrize("has_colleague", [True, False])
+def test_an_answer_that_would_come_back_goes_to_another_administrator_or_staff_are_warned(
+    browser, session, make, firm, asks, letters, bounce, endpoint, has_colleague
+):
+    asks(display_name="New Name")
+    [row] = proposals(session)
+    colleague = make.colleague(firm, "administrator" if has_colleague else "member")
+    bounce(row.proposed_by)
+    browser.sign_in(make.staff("membership"))
+    browser.send(endpoint, {"reason": "Not in the register."}, slug="firm", id=row.id)
+    text = browser.open("GET", browser.response.location).text
+    assert ("tell it yourself" in text) != has_colleague
+    assert ("they get an e-mail" in text) == bool(letters(colleague.email)) == has_colleague

@@ -229,10 +229,11 @@ def decline_proposal(
 
 
 def people_to_notify(row: OrganisationProposal) -> list[Person]:
-    """Return who hears the answer: whoever asked; administrators if they belong there no more."""
+    """Return who hears the answer: whoever asked; administrators if they are gone or unreached."""
     if (
         live_affiliation(row.proposed_by_id, row.organisation_id)
         and row.proposed_by.state is PersonState.ACTIVE
+        and not mail.is_unreachable(row.proposed_by.email)
     ):
         return [row.proposed_by]
     return administrators_of(row.organisation_id)

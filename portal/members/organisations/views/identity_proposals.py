@@ -14,6 +14,7 @@ from portal.members.organisations.service import identity_proposals as identity_
 from portal.members.organisations.workflow import PROPOSAL
 from portal.models import Organisation, OrganisationProposal
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
+from portal.web.flashes import flash_read_by
 from portal.web.forms.form import Form
 
 
@@ -69,7 +70,8 @@ def show_proposal(row: OrganisationProposal, form: DeclineForm) -> ResponseRetur
 def accept_proposal(row: OrganisationProposal, form: Form) -> ResponseReturnValue:
     """Make the change."""
     identity_proposals_service.accept_proposal(row, actor=current_actor(), now=request_time())
-    flash(_("The change is made, and they get an e-mail."))
+    readers = identity_proposals_service.people_to_notify(row)
+    flash_read_by(readers, _("The change is made, and they get an e-mail."))
     return redirect(url_for(".organisation", slug=row.organisation.slug))
 
 
@@ -85,7 +87,8 @@ def decline_proposal(row: OrganisationProposal, form: DeclineForm) -> ResponseRe
     identity_proposals_service.decline_proposal(
         row, reason, actor=current_actor(), now=request_time()
     )
-    flash(_("It stays as it is, and they get an e-mail with your reason."))
+    readers = identity_proposals_service.people_to_notify(row)
+    flash_read_by(readers, _("It stays as it is, and they get an e-mail with your reason."))
     return redirect(url_for(".organisation", slug=row.organisation.slug))
 
 

@@ -14,10 +14,12 @@ from portal.members.organisations.forms.organisations import RegisterForForm
 from portal.members.organisations.queries import organisations as organisations_queries
 from portal.members.organisations.queries import staff_organisations as staff_organisations_queries
 from portal.members.organisations.service import organisations as organisations_service
+from portal.members.organisations.service.affiliations import administrators_of
 from portal.models import Organisation, Person
 from portal.platform import cluster, language
 from portal.web import exports
 from portal.web.access import allows, current_actor, request_time, signed_in
+from portal.web.flashes import flash_read_by
 from portal.web.forms.form import Form
 
 
@@ -131,7 +133,8 @@ def holder(form: RegisterForForm) -> Person:
 def confirm(organisation: Organisation, form: Form) -> ResponseReturnValue:
     """Confirm an organisation as checked by staff."""
     organisations_service.confirm(organisation, actor=current_actor(), now=request_time())
-    flash(_("The organisation is confirmed, and its administrators get an e-mail."))
+    text = _("The organisation is confirmed, and its administrators get an e-mail.")
+    flash_read_by(administrators_of(organisation.id), text)
     return redirect(url_for(".organisation", slug=organisation.slug))
 
 
