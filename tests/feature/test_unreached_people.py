@@ -218,4 +218,6 @@ def test_who_cancels_a_call_reads_which_applicants_are_not_told(office, make, bo
             bounce(people[who])
     make.Application(reviewed=True)  # to another call, by a company without people
     office.fill("programmes.cancel_call", {"reason": "No funds."}, id=call.id)
-    assert "Nobody can be written to at: Nobody AS." in next_page(office)
+    text = next_page(office)
+    assert "Nobody can be written to at: Nobody AS." in text
+    assert "was open are told" not in text

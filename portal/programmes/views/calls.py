@@ -220,7 +220,8 @@ def cancel_call(call: Call, form: CancelCallForm) -> ResponseReturnValue:
     unreached = queries.open_applicants_without_reader(call, actor=actor, now=now)
     reason, by_language = form.reason.data or "", form.reason_by_language()
     service.cancel_call(call, reason=reason, by_language=by_language, actor=actor, now=now)
-    flash(_("The call is cancelled, and all whose application was open are told."), "good")
+    all_told = _("The call is cancelled, and all whose application was open are told.")
+    flash(_("The call is cancelled.") if unreached else all_told, "good")
     warn_of_companies_without_reader(unreached)
     return redirect(url_for(".manage_call", id=call.id))
 
