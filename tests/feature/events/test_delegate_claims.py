@@ -3,8 +3,12 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import Delegate, OutgoingMail, Person
+from portal.core import clock
+from portal.events.service.place_owners import claim_places
+from portal.extensions import db
+from portal.models import Delegate, FormerDelegate, OutgoingMail, Person
 from portal.platform import jobs, mail, passwords
+from portal.platform.database import transaction
 from tests.feature.members.conftest import PASSWORD, path_in
 
 NEW = {"name": "Ingrid Lie", "email": "ingrid@example.org", "password": PASSWORD, "accepts": "y"}
@@ -83,3 +87,14 @@ def test_a_place_that_is_somebodys_stays_theirs(browser, make, session, place):
     browser.fill("members.sign_up", NEW)
     answer(browser, address_in_letter(session, "/verify/"))
     assert holder_of(session, place) == anna.id
+
+
+def test_a_place_given_up_on_leaving_stays_the_companys(app, session, make, place):
+    id, now = make.Person(email=place.email).id, clock.now()
+    other = make.delegate(make.ticket(make.Event()), email=place.email)
+    session.flush()
+    session.add(FormerDelegate(delegate_id=place.id, person_id=id, left_at=now, sequence=1))
+    session.commit()
+    with app.app_context(), transaction():
+        claim_places(db.session.get_one(Person, id), now=now)
+    assert (holder_of(session, place), holder_of(session, other)) == (None, id)

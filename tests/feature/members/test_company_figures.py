@@ -362,3 +362,16 @@ def test_another_number_of_one_company_leaves_the_accounts_of_the_others(
     browser.fill("members.identity", {"number": "346281944"}, slug=row.slug)
     assert [each.organisation_id for each in years(session)] == [other.id]
     assert session.scalars(select(CompanyRecord.organisation_id)).all() == [other.id]
+
+
+def test_a_link_that_ended_keeps_its_last_day(session, open_registers, company, work):
+    company(LYD)
+    ends = []
+    for day, parent in ((0, "311"), (100, "312"), (200, "312")):
+        own = owned(LYD, "DATTER AS", "100 %")
+        open_registers.bodies[f"/konsernstruktur/{LYD}"] = owned(parent, "MOR AS", "", own)
+        work(days=day)
+        ends.append(session.scalar(select(CompanyGroupLink.ended_on).filter_by(parent="311")))
+    assert ends[0] is None
+    assert ends[1] is not None
+    assert ends[2] == ends[1]

@@ -431,3 +431,19 @@ def test_who_registered_colleagues_hears_of_them_no_more_unless_they_look_after_
     browser.send("events.withdraw", id=delegate.id)
     about_them = select(OutgoingMail).where(OutgoingMail.text.contains(delegate.name))
     assert bool(session.scalar(about_them.filter_by(person_id=kari.id))) is hears
+
+
+def test_other_browsers_go_on_acting_as_they_chose(make, firm, leave):
+    person, other = make.colleague(firm, "member"), make.Organisation()
+    make.Affiliation(person=person, organisation=other)
+    elsewhere = make.LoginSession(person=person, acting_id=other.id)
+    colleagues = make.LoginSession(person=make.colleague(firm), acting_id=firm.id)
+    leave(person)
+    assert (elsewhere.acting_id, colleagues.acting_id) == (other.id, firm.id)
+
+
+def test_a_closed_milestone_keeps_their_name(make, firm, leave):
+    person, place = make.colleague(firm, "member"), make.Participation(organisation=firm)
+    closed = make.Milestone(participation=place, owner_id=person.id, state="dropped")
+    leave(person)
+    assert closed.owner_id == person.id

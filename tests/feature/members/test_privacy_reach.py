@@ -188,3 +188,10 @@ def test_the_last_letter_is_deleted_and_those_to_others_stay(app, session, make)
     with app.app_context():
         jobs.REGISTRY["members.forget_farewells"]()
     assert session.scalars(select(OutgoingMail.person_id)).all() == [other.id]
+
+
+def test_the_last_letter_stays_until_it_has_left(app, session, make):
+    erase(app, session, make.Person(email="mina@example.org"))
+    with app.app_context():
+        jobs.REGISTRY["members.forget_farewells"]()
+    assert session.scalars(select(OutgoingMail.recipient)).all() == ["mina@example.org"]

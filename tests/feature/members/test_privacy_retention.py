@@ -416,6 +416,7 @@ def test_figures_and_lists_of_companies_go_after_ten_years_and_totals_stay(
     assert done == {"figures": (1, 1), "report_lists": (1, 1)}
     assert session.scalars(select(FigureRequest.id)).all() == [stays]
     assert session.scalars(select(FigureValue.request_id)).all() == [stays]
+    assert len(young.request.figures) == 1
     assert [report.content["sections"][0] for report in reports] == [
         section | {"rows": [], "records": [], "numbers": [number | {"who": {"1": None}}]}, section,
     ]  # fmt: skip

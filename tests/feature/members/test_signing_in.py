@@ -293,3 +293,14 @@ def test_looking_at_pages_changes_nothing(browser, session, holder):
         browser.get(f"members.{page}")
     assert session.scalar(select(func.max(AuditEvent.seq))) == before
     assert session.scalar(select(func.count()).select_from(Organisation)) == 0
+
+
+def test_a_busy_browser_keeps_no_other_session_alive(browser, another_browser, make, at):
+    at(NOON)
+    person = make.Person()
+    browser.sign_in(person, now=NOON)
+    another_browser.sign_in(person, now=NOON)
+    for hours in (11, 13):
+        at(NOON + timedelta(hours=hours))
+        browser.get("members.account")
+    another_browser.get("members.account", expect=401)

@@ -463,3 +463,15 @@ def test_an_agreement_was_not_signed_tomorrow(browser, make):
     signed = {"agreement_on": today() + timedelta(days=1)}
     page = browser.fill("members.note_agreement", signed, expect=422, **where)
     assert "not to come" in page.select_one("#agreement_on-error").text
+
+
+def test_lifting_the_lock_of_one_account_leaves_that_of_another(
+    browser, another_browser, holder, admin
+):
+    people = [holder(email=f"{name}@example.org") for name in ("ada", "bo")]
+    lifted, locked = ({"email": person.email, "password": PASSWORD} for person in people)
+    for right in [lifted, locked] * 10:
+        another_browser.fill("members.sign_in", right | {"password": "a guess"}, expect=422)
+    browser.press("members.staff_person", "Let them try again", id=people[0].id)
+    another_browser.fill("members.sign_in", locked, expect=429)
+    another_browser.fill("members.sign_in", lifted)

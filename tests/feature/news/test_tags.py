@@ -92,3 +92,15 @@ def test_a_name_with_a_norwegian_capital_is_one_tags_alone(desk, make):
     make.Tag(key="economy", label_en="Economy", label_nb="Økonomi")
     page = desk.fill("news.add_tag", {"label_en": "Finance", "label_nb": "Økonomi"}, expect=422)
     assert "Another tag is called so." in page.select_one("#label_nb-error").text
+
+
+def test_a_merge_leaves_the_stories_and_old_addresses_of_other_tags(desk, make, session):
+    boats, ships, cars = (make.Tag(key=key) for key in ("boats", "ships", "cars"))
+    story = make.story(tags=[cars])
+    session.add(FormerTag(key="automobiles", tag_id=cars.id))
+    session.commit()
+    before = story.changed_at
+    desk.fill("news.merge_tag", {"into": str(ships.id)}, id=boats.id)
+    desk.get("news.tag", key="automobiles", expect=301)
+    assert desk.response.location == "/news/tags/cars"
+    assert story.changed_at == before

@@ -16,6 +16,7 @@ from portal.models import (
     ApplicationRevision,
     ApplicationState,
     Base,
+    DeadlineExtension,
     Review,
     ReviewScore,
     ReviewState,
@@ -277,3 +278,16 @@ def test_an_application_that_is_not_due_keeps_every_word_when_another_is_cleared
         ReviewScore.comment, SubmittedReview.scores,
     ):  # fmt: skip
         assert SECRET in str(session.scalars(select(column)).all()), column
+
+
+def test_only_the_reason_for_a_cleared_applicants_extension_goes(app, session, make, draft, team):
+    other = make.Application(organisation=draft.organisation, sent=True)
+    given = {"until": days(-1), "reason": SECRET, "granted_by_id": team.id}
+    extended = [
+        DeadlineExtension(call=application.call, organisation=draft.organisation, **given)
+        for application in (draft, other)
+    ]
+    session.add_all(extended)
+    end(session, draft, ApplicationState.LAPSED)
+    assert clear(app) == 1
+    assert [extension.reason for extension in extended] == ["", SECRET]

@@ -128,3 +128,14 @@ def test_two_workers_at_once_call_a_newcomer_once(app, session, make, meeting, m
     with app.app_context(), meanwhile(app, write, after=(assembly_calls, "invite")):
         update_assembly_calls()
     assert len(mails()) == 1
+
+
+def test_who_leaves_has_each_of_two_meetings_taken_out_of_their_calendar(
+    browser, session, make, meeting, called, work
+):
+    later = make.BodyMeeting(body=meeting.body, starts_at=days(60))
+    make.AgendaItem(meeting=later, title="Elections")
+    call(browser, later, make.BodySeat(body=meeting.body, role=SeatRole.SECRETARY).person)
+    work()
+    end_role(session, called, days(0))
+    assert ["METHOD:CANCEL" in letter.calendar for letter in work()] == [True, True]

@@ -246,3 +246,22 @@ def test_what_is_no_code_is_told_at_the_second_step(browser, with_app):
     for typed, told in (("", "code"), ("12345", "not right")):
         page = browser.fill("members.second_step", {"code": typed}, expect=422)
         assert told in page.select_one("#code-error").text
+
+
+def test_two_people_set_up_apps_side_by_side_and_both_get_in(
+    browser, another_browser, holder, with_app, at
+):
+    at(NOON)
+    kari = holder(email="kari.app@example.org")
+    another_browser.sign_in(kari, now=NOON)
+    another_browser.send("members.begin_app")
+    secret = another_browser.get("members.set_up_app").select_one("main code").text.replace(" ", "")
+    other = with_app()
+    another_browser.send("members.set_up_app", {"code": code_at(secret, NOON)})
+    later = NOON + timedelta(minutes=5)
+    at(later)
+    for person, own in ((kari, secret), (other.person, other.secret)):
+        enter(browser, person)
+        browser.fill("members.second_step", {"code": code_at(own, later)})
+        assert person.email in browser.get("members.account").text
+        browser.sign_out()

@@ -252,3 +252,13 @@ def test_a_passkey_that_counts_backwards_is_no_second_step_and_confirms_nothing(
     browser.send("members.second_step", {"credential": phone.sign(browser.response.json)})
     assert token_of(browser) is None
     assert audit_actions(person).count("passkey.twin") == 2
+
+
+def test_of_two_passkeys_only_the_one_that_signs_is_used(browser, session, keyholder, device):
+    person, phone = keyholder()
+    browser.sign_in(person, now=NOON)
+    add_passkey(browser, device(), name="My laptop")
+    browser.sign_out()
+    sign_in_with(browser, phone)
+    used = select(Passkey.name).where(Passkey.last_used_at.is_not(None))
+    assert session.scalars(used).all() == ["My phone"]
