@@ -125,3 +125,14 @@ def test_a_partner_by_name_is_linked_and_not_added_again_once_it_is_registered(
     page = browser.fill("initiatives.add_partner", {"name": "Lysverk"}, slug=slug, expect=422)
     assert "already" in page.select_one("#name-error").text
     assert session.scalars(select(InitiativePartner)).one().organisation == company
+
+
+def test_a_correction_gives_no_more_than_was_agreed(browser, make, session, member, item, expert):
+    ask(browser, make, member, item)
+    request = only(session)
+    answer(browser, request, expert.person)
+    browser.fill("initiatives.deliver", {"quantity": "3", "was_all": "y"}, id=request.id)
+    sent = {"quantity": request.agreed + 1, "was_all": "y"}
+    page = browser.fill("initiatives.correct", sent, id=request.id, expect=422)
+    assert str(request.agreed) in page.select_one("#quantity-error").text
+    assert request.delivered == 3

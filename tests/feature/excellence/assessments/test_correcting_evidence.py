@@ -61,3 +61,12 @@ def test_nearer_the_visit_it_stays_frozen(app, browser, session, assessment, day
     page = browser.send("assessments.reopen", id=assessment.id, expect=409)
     assert "until two weeks before the visit" in page.text
     assert assessment.state == "frozen"
+
+
+def test_no_document_comes_or_goes_while_the_evidence_is_frozen(app, browser, session, assessment):
+    freeze(app, browser, session, assessment)
+    document = session.scalars(select(AssessmentDocument)).one()
+    sent = {"title": "Statutes", "file": (BytesIO(b"%PDF-1.4 statutes"), "statutes.pdf")}
+    browser.send("assessments.add_document", sent, id=assessment.id, position=2, expect=409)
+    browser.send("assessments.remove_document", id=document.id, expect=409)
+    assert session.scalars(select(AssessmentDocument)).all() == [document]

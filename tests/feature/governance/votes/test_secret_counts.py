@@ -108,3 +108,15 @@ def test_a_vote_that_is_entered_late_replaces_nothing_that_came_after_it(browser
     ballot.replaces = make.Resolution(body=ballot.body, decided_on=days(-2).date())
     browser.sign_in(make.staff("membership"))
     browser.press("governance.ballot", "Announce the vote", id=ballot.id, expect=409)
+
+
+def test_lots_are_not_drawn_anew_after_the_protocol_is_certified(browser, make, election):
+    ballot = election(1)
+    browser.fill(COUNTS, counts(5, 5, 0, 0), id=ballot.id)
+    first, second = ballot.options[:2]
+    browser.fill("governance.draw_lots", {"drawn": first.id}, id=ballot.id)
+    for _each in range(2):
+        browser.sign_in(make.staff("membership"))
+        browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
+    browser.send("governance.draw_lots", {"drawn": second.id}, id=ballot.id, expect=409)
+    assert (first.drawn, second.drawn) == (True, False)

@@ -118,3 +118,11 @@ def test_a_time_that_a_merge_cancels_leaves_the_calendar(
     cohort.held = 2
     merged(company, kept)
     assert [method for method, _ in entries(session, founder)] == ["REQUEST", "CANCEL"]
+
+
+def test_another_mentor_plans_nothing_at_the_same_time(browser, make, mentoring, planned):
+    other = make.Mentoring(participation=mentoring.participation)
+    browser.sign_in(other.mentor.person)
+    when = {"starts_at": f"{planned.starts_at:%Y-%m-%d}T10:30"}
+    page = browser.fill("mentors.plan_session", when, id=other.id, expect=422)
+    assert "company" in page.select_one("#starts_at-error").text

@@ -225,3 +225,11 @@ def test_a_stage_stays_while_a_prepared_decision_leads_into_it(browser, make, te
     page = browser.send(f"programmes.{deed}", id=following.id, expect=409)
     assert "Take the decision back first." in page.text
     browser.send("programmes.remove_stage", id=last.id)
+
+
+def test_no_criterion_comes_or_goes_once_a_review_is_in(browser, session, make, signed_in, read):
+    read("Alfa", 50.0)
+    scored = make.RubricCriterion(stage=read.stage)
+    browser.send("programmes.rubric", TEAM, id=read.stage.id, expect=409)
+    browser.send("programmes.remove_scored", id=scored.id, expect=409)
+    assert session.scalars(select(RubricCriterion)).all() == [scored]
