@@ -65,6 +65,7 @@ def give(
     application: Application, reviewer: Reviewer, *, actor: Actor, now: datetime
 ) -> Review | None:
     """Give an application to a reviewer, unless they have ties to it: staff judge those first."""
+    lock(reviewer, shared=True)  # they do not leave meanwhile
     if queries.has_reviewed_before_merge(reviewer, application):
         raise Refused(Sentence(REVIEWED, {"name": reviewer.person.name}))
     if tie := queries.tie_between(reviewer, application):

@@ -250,7 +250,8 @@ def move_criterion(criterion: Criterion, *, up: bool, actor: Actor, now: datetim
 
 
 def require_draft(call: Call) -> None:
-    """Require that the call is still a draft."""
+    """Lock a call, and require that it is still a draft."""
+    lock(call)
     if reason := rules.terms_published(call):
         raise Refused(reason)
 
@@ -354,6 +355,7 @@ def call_off(application: Application, *, reason: str, actor: Actor, now: dateti
 
 def decide_call(call: Call, *, actor: Actor, now: datetime) -> None:
     """Close a call once every applicant has an answer; a waiting list may stay open."""
+    lock(call)  # nobody is given more time meanwhile
     if queries.has_pending_decisions(call):
         raise Refused(Sentence(N_("Some prepared decisions are not published yet.")))
     if waiting := rules.still_undecided(queries.states_of_applications(call)):

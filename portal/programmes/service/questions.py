@@ -23,6 +23,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.audit import About
+from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes.audit_actions import ProgrammeAction
 from portal.programmes.mails import calls as letters
@@ -222,6 +223,7 @@ def draft_form(call: Call, *, actor: Actor, now: datetime) -> FormVersion:
 
 def publish_form(call: Call, *, actor: Actor, now: datetime) -> None:
     """Put a new version in the place of the published one. What was sent stays on its own."""
+    lock(call)
     form = queries.newest_form(call, actor=actor)
     if form is None or form.state is not FormState.DRAFT:
         raise Refused(NOTHING_NEW)
@@ -252,7 +254,9 @@ def announce_questions(form: FormVersion, former: FormVersion | None, *, now: da
 
 
 def require_draft(form: FormVersion) -> None:
-    """Require that questions are still a draft."""
+    """Require that questions are still a draft, and keep them from being published meanwhile."""
+    lock(form.call)
+    db.session.refresh(form, ["state"])
     if reason := rules.not_editable(form):
         raise Refused(reason)
 

@@ -155,6 +155,7 @@ def name_ties(names: Sequence[str], *, actor: Actor) -> set[UUID]:
 
 def decline(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
     """Say no, also after having said yes: what was not read goes to others."""
+    lock_to_leave(reviewer)
     REVIEWER.make("decline", reviewer, actor=actor, now=now)
     reviewer.answered_at = now
     leave_unread(reviewer, actor=actor, now=now)
@@ -164,6 +165,7 @@ def decline(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
 
 def release(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
     """Ask somebody to read no more. What they handed in counts."""
+    lock_to_leave(reviewer)
     REVIEWER.make("release", reviewer, actor=actor, now=now)
     if queries.count_owed(reviewer) and reviewer.person_id != actor.id:
         mail.queue_to_notified(letters.release_notice(reviewer))
@@ -192,6 +194,12 @@ def remind_all(stage: CallStage, *, actor: Actor, now: datetime) -> int:
         about = About(internal=True)
         audit.record(ReviewAction.REMINDED, stage.call, actor=actor, now=now, about=about)
     return reminded
+
+
+def lock_to_leave(reviewer: Reviewer) -> None:
+    """Wait for whoever shares out a stage's applications, or gives this reviewer one."""
+    lock(reviewer.stage, shared=True)
+    lock(reviewer)
 
 
 def leave_unread(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:

@@ -11,6 +11,7 @@ from portal.extensions import db
 from portal.models import (
     Actor,
     Application,
+    CallStage,
     Review,
     Reviewer,
     ReviewerState,
@@ -34,6 +35,7 @@ from portal.programmes.service.permissions import require
 from portal.programmes.service.results import update_result
 from portal.programmes.workflow import REVIEW
 
+MORE_TO_SCORE = Sentence(N_("The team has just added something to score. Save again to see it."))
 NOT_READY = Sentence(N_("This person does not read in this stage."))
 NOTHING_SENT = Sentence(N_("Nothing was sent yet that could be read."))
 
@@ -92,14 +94,14 @@ def fill_in(
 ) -> None:
     """Save a review, and submit it if it is finished."""
     require(policy.reviews(actor, review))
+    lock_criteria(review.stage)
     lock(review)
     require_version(review, version, theirs=saved_answers(review))
     if reason := rules.not_editable(review):
         raise Refused(reason)
     finished = finished or review.state is ReviewState.SUBMITTED
     if finished:
-        for name, reason in find_missing(review.stage.criteria, opinion).items():
-            raise Mistake(name, reason)
+        require_complete(review.stage.criteria, opinion)
     save_scores(review, opinion)
     review.revision = rules.revision_to_read(review)
     bump_version(review)
@@ -108,6 +110,22 @@ def fill_in(
         record(ReviewAction.SAVED, review, actor=actor, now=now)
         return
     submit(review, opinion, actor=actor, now=now)
+
+
+def lock_criteria(stage: CallStage) -> None:
+    """Keep what a stage scores from changing, and have it read afresh. Reviewers share the lock."""
+    lock(stage, shared=True)
+    for criterion in stage.criteria:
+        db.session.expire(criterion)
+    db.session.expire(stage, ["criteria"])
+
+
+def require_complete(criteria: Sequence[RubricCriterion], opinion: Opinion) -> None:
+    """Refuse a review that lacks something, or whose form did not ask for it yet."""
+    if find_missing([each for each in criteria if each.id not in opinion.scores], opinion):
+        raise Mistake("finished", MORE_TO_SCORE)
+    for name, reason in find_missing(criteria, opinion).items():
+        raise Mistake(name, reason)
 
 
 def saved_answers(review: Review) -> dict[str, object]:

@@ -10,6 +10,7 @@ from uuid_utils.compat import uuid7
 from portal.core.errors import Refused
 from portal.extensions import db
 from portal.models import Actor, CallStage, CommentRule, ReviewScore, RubricCriterion
+from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes.queries import stages as queries
 from portal.programmes.rules import stages as rules
@@ -83,7 +84,8 @@ def move_criterion(criterion: RubricCriterion, *, up: bool, actor: Actor, now: d
 
 
 def require_unscored(stage: CallStage) -> None:
-    """Require that nobody handed a review in by the criteria of a stage."""
+    """Lock a stage, and require that nobody handed a review in by its criteria."""
+    lock(stage)
     require_planned(stage.call)
     if reason := rules.already_scored(reviews=queries.has_reviews(stage)):
         raise Refused(reason)

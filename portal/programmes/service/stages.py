@@ -80,6 +80,7 @@ def edit_stage(
     stage: CallStage, plan: StagePlan, *, version: int, actor: Actor, now: datetime
 ) -> None:
     """Change what happens in a stage."""
+    lock(stage)
     require_version(stage, version, theirs={name: getattr(stage, name) for name in asdict(plan)})
     require_planned(stage.call)
     require_sensible(plan)

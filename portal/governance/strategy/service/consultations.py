@@ -303,6 +303,7 @@ def answer_thoughts(
     now: datetime,
 ) -> None:
     """Say what became of some thoughts, and why."""
+    lock(consultation)
     if consultation.state is ConsultationState.ANSWERED:
         raise Refused(TOLD_ALREADY)
     if reason := rules.is_not_over(consultation, now=now):

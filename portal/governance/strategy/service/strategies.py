@@ -278,8 +278,7 @@ def discard_strategy(strategy: Strategy, *, actor: Actor, now: datetime) -> None
 
 def propose(strategy: Strategy, *, actor: Actor, now: datetime) -> None:
     """Let the audience read a draft before a body adopts it."""
-    if not strategy.aims:
-        raise Refused(EMPTY)
+    require_aims(strategy)
     step = STRATEGY.make("propose", strategy, actor=actor, now=now)
     audit.record(
         StrategyAuditAction.PROPOSED, strategy, actor=actor, now=now, about=About(step=step)
