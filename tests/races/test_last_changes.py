@@ -1,48 +1,13 @@
 """A change that overlaps with what makes it too late comes wholly before that, or is refused."""
 
-from functools import partial
-
 import pytest
 from sqlalchemy import select
 
 from portal.models import Application, Criterion, DeadlineExtension, Question, Review
-from portal.platform import audit
 from tests.factories.base import days
 from tests.feature.programmes.reviews.conftest import Readings
-from tests.support.browser import Browser, data_to_submit
-from tests.support.overlaps import meanwhile
 
 pytestmark = pytest.mark.on_postgresql
-
-
-@pytest.fixture
-def prepare(app, session, make):
-    """Return what sends a form later, from a browser of its own; without answers, a button."""
-
-    def request(endpoint, answers=None, *, by=None, **address):
-        browser = Browser(app, session)
-        browser.sign_in(by or make.staff("administrator"))
-        data = {"csrf_token": browser.token()}
-        if answers is not None:
-            form = browser.get(endpoint, **address).select_one("main form[method=post]")
-            data = data_to_submit(form) | answers
-        return partial(browser.client.post, browser.address(endpoint, **address), data=data)
-
-    return request
-
-
-@pytest.fixture
-def overlap(app, session):
-    """Send a second request before the first commits, and return the answer to the second."""
-
-    def send(first, second):
-        answers = []
-        session.commit()
-        with meanwhile(app, lambda: answers.append(second()), after=(audit, "record")):
-            assert first().status_code == 302
-        return answers[0]
-
-    return send
 
 
 @pytest.fixture
@@ -60,28 +25,28 @@ def only_question(make, call):
 
 @pytest.mark.parametrize("order", [1, -1])
 @pytest.mark.parametrize("deed", ["publish_call", "publish_form"])
-def test_no_call_is_left_without_questions(session, make, prepare, overlap, draft, deed, order):
+def test_no_call_is_left_without_questions(session, make, pending, overlap, draft, deed, order):
     call = draft if deed == "publish_call" else make.Call()
-    remove = prepare("programmes.remove_question", id=only_question(make, call).id)
-    publish = prepare(f"programmes.{deed}", id=call.id)
+    remove = pending("programmes.remove_question", id=only_question(make, call).id)
+    publish = pending(f"programmes.{deed}", id=call.id)
     assert overlap(*[publish, remove][::order]).status_code == 409
     assert bool(session.scalar(select(Question.id))) == (order == 1)
 
 
-def test_a_call_keeps_the_terms_that_it_is_published_with(session, make, prepare, overlap, draft):
+def test_a_call_keeps_the_terms_that_it_is_published_with(session, make, pending, overlap, draft):
     only_question(make, draft)
     term = make.Criterion(call_id=draft.id)
-    remove = prepare("programmes.remove_criterion", id=term.id)
-    assert overlap(prepare("programmes.publish_call", id=draft.id), remove).status_code == 409
+    remove = pending("programmes.remove_criterion", id=term.id)
+    assert overlap(pending("programmes.publish_call", id=draft.id), remove).status_code == 409
     assert session.scalars(select(Criterion)).all() == [term]
 
 
 @pytest.mark.parametrize("order", [1, -1])
-def test_nobody_is_given_more_time_in_a_decided_call(session, make, prepare, overlap, order):
+def test_nobody_is_given_more_time_in_a_decided_call(session, make, pending, overlap, order):
     call, company = make.Call(closed=True), make.Organisation(display_name="Fjordlyd")
     more = {"organisation": company.display_name, "until": f"{days(2):%Y-%m-%dT%H:%M}"}
-    extend = prepare("programmes.extensions", more | {"reason": "You were ill."}, id=call.id)
-    decide = prepare("programmes.decide_call", id=call.id)
+    extend = pending("programmes.extensions", more | {"reason": "You were ill."}, id=call.id)
+    decide = pending("programmes.decide_call", id=call.id)
     assert overlap(*[extend, decide][::order]).status_code == 409
     assert bool(session.scalar(select(DeadlineExtension.id))) != (call.state == "decided")
 
@@ -98,43 +63,43 @@ def review(app, session, make):
 
 
 @pytest.fixture
-def hand_in(prepare, review):
+def hand_in(pending, review):
     """Give the first thing 4 of 5 and the second 2."""
     first, second = (f"score_{criterion.id.hex}" for criterion in review.stage.criteria)
     scores = {first: "4", second: "2", "finished": "y"}
-    return prepare("programmes.review", scores, by=review.reviewer.person, id=review.id)
+    return pending("programmes.review", scores, by=review.reviewer.person, id=review.id)
 
 
 @pytest.mark.parametrize(("order", "outcome"), [(1, (409, 1, 50)), (-1, (302, 4, 65))])
 def test_the_first_review_has_the_weights_of_all_later_ones(
-    prepare, overlap, review, hand_in, order, outcome
+    pending, overlap, review, hand_in, order, outcome
 ):
     criterion = review.stage.criteria[0]
-    weigh = prepare("programmes.edit_scored", {"weight": "4"}, id=criterion.id)
+    weigh = pending("programmes.edit_scored", {"weight": "4"}, id=criterion.id)
     second = overlap(*[hand_in, weigh][::order])
     assert (second.status_code, criterion.weight, review.score) == outcome
 
 
-def test_the_first_review_leaves_out_nothing_that_was_just_added(prepare, overlap, review, hand_in):
+def test_the_first_review_leaves_out_nothing_that_was_just_added(pending, overlap, review, hand_in):
     export = {"label_en": "Export", "weight": "1", "comment": "never", "required": "y"}
-    add = prepare("programmes.rubric", export, id=review.stage_id)
+    add = pending("programmes.rubric", export, id=review.stage_id)
     answer = overlap(add, hand_in)
     assert (answer.status_code, review.submitted_at) == (422, None)
     assert "has just added something to score" in answer.text
     assert "Export" in hand_in().text
 
 
-def test_the_first_review_counts_nothing_that_was_just_removed(prepare, overlap, review, hand_in):
-    remove = prepare("programmes.remove_scored", id=review.stage.criteria[0].id)
+def test_the_first_review_counts_nothing_that_was_just_removed(pending, overlap, review, hand_in):
+    remove = pending("programmes.remove_scored", id=review.stage.criteria[0].id)
     assert (overlap(remove, hand_in).status_code, review.score) == (302, 25)
 
 
-def test_a_stage_is_not_made_blind_behind_its_first_review(prepare, overlap, review, hand_in):
-    blind = prepare("programmes.edit_stage", {"blind": "y"}, id=review.stage_id)
+def test_a_stage_is_not_made_blind_behind_its_first_review(pending, overlap, review, hand_in):
+    blind = pending("programmes.edit_stage", {"blind": "y"}, id=review.stage_id)
     assert (overlap(hand_in, blind).status_code, review.stage.blind) == (422, False)
 
 
-def test_a_thought_keeps_the_outcome_that_is_published(make, prepare, overlap):
+def test_a_thought_keeps_the_outcome_that_is_published(make, pending, overlap):
     over = make.Consultation(opens_on=days(-9).date(), closes_on=days(-2).date())
     thought = make.ConsultationAnswer(
         response=make.ConsultationResponse(consultation=over, sent_at=days(-3)),
@@ -143,23 +108,23 @@ def test_a_thought_keeps_the_outcome_that_is_published(make, prepare, overlap):
         reason_en="Too dear.",
     )
     where = {"id": over.id, "only": thought.id}
-    correct = prepare("governance.answer_thoughts", {"outcome": "taken_up"}, **where)
-    publish = prepare("governance.publish_consultation_answers", id=over.id)
+    correct = pending("governance.answer_thoughts", {"outcome": "taken_up"}, **where)
+    publish = pending("governance.publish_consultation_answers", id=over.id)
     assert (overlap(publish, correct).status_code, thought.outcome) == (409, "partly")
 
 
-def test_no_strategy_is_proposed_without_aims(make, prepare, overlap):
+def test_no_strategy_is_proposed_without_aims(make, pending, overlap):
     draft = make.Strategy(state="draft", resolution=None)
-    remove = prepare("governance.remove_aim", id=make.StrategyAim(strategy=draft).id)
-    propose = prepare("governance.propose_strategy", id=draft.id)
+    remove = pending("governance.remove_aim", id=make.StrategyAim(strategy=draft).id)
+    propose = pending("governance.propose_strategy", id=draft.id)
     assert (overlap(remove, propose).status_code, draft.state) == (409, "draft")
 
 
 @pytest.mark.parametrize("order", [1, -1])
-def test_no_event_is_published_without_a_ticket(make, prepare, overlap, order):
+def test_no_event_is_published_without_a_ticket(make, pending, overlap, order):
     event = make.Event(draft=True)
-    remove = prepare("events.remove_ticket", id=make.ticket(event).id)
-    publish = prepare("events.publish_event", slug=event.slug)
+    remove = pending("events.remove_ticket", id=make.ticket(event).id)
+    publish = pending("events.publish_event", slug=event.slug)
     assert overlap(*[publish, remove][::order]).status_code == 409
     assert (event.state, len(event.tickets)) == (("published", 1) if order == 1 else ("draft", 0))
 
@@ -168,17 +133,17 @@ def test_no_event_is_published_without_a_ticket(make, prepare, overlap, order):
 @pytest.mark.parametrize("way", ["by hand", "shared out"])
 @pytest.mark.parametrize("deed", ["release_reviewer", "decline_reviewing"])
 def test_nothing_waits_for_a_reviewer_who_left(
-    app, session, make, prepare, overlap, deed, way, order
+    app, session, make, pending, overlap, deed, way, order
 ):
     read = Readings(app, session, make)
     read("Alfa")
     read.stage.reviews_wanted, reviewer = 3, read.reviewers[1]
     if way == "by hand":
         id = session.scalar(select(Application.id))
-        give = prepare("programmes.application_reviews", {"reviewer_id": reviewer.id}, id=id)
+        give = pending("programmes.application_reviews", {"reviewer_id": reviewer.id}, id=id)
     else:
-        give = prepare("programmes.share_out", {}, id=read.stage.id)
+        give = pending("programmes.share_out", {}, id=read.stage.id)
     by = reviewer.person if deed == "decline_reviewing" else None
-    overlap(*[give, prepare(f"programmes.{deed}", by=by, id=reviewer.id)][::order])
+    overlap(*[give, pending(f"programmes.{deed}", by=by, id=reviewer.id)][::order])
     theirs = session.scalars(select(Review.state).filter_by(reviewer_id=reviewer.id)).all()
     assert theirs == (["void"] if order == 1 else [])

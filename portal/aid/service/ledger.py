@@ -16,6 +16,7 @@ from portal.aid import mails as letters
 from portal.aid.audit_actions import AidAction
 from portal.aid.pasted_lines import PastedGrant
 from portal.aid.queries import ledger as queries
+from portal.aid.queries.accounts import places_without_aid
 from portal.aid.queries.ledger import REGISTER
 from portal.aid.rules import working_days_after
 from portal.aid.service.ceilings import require_room
@@ -33,12 +34,14 @@ from portal.models import (
     AidNotice,
     AidScheme,
     Organisation,
+    Participation,
     Reminder,
     Row,
 )
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
+from portal.platform.database import lock_by_name
 from portal.platform.locks import lock
 from portal.platform.organisations import people_who_bind
 
@@ -47,6 +50,7 @@ SOON = timedelta(days=7)
 TOGETHER = N_("Counted together with %(companies)s.")
 OWN = N_("%(company)s is an organisation of yours. Ask a colleague to enter its aid.")
 TOO_EARLY = N_("It was granted on %(day)s. Choose that day or a later one.")
+HAS_WORTH = Sentence(N_("Somebody has just entered what this place is worth."))
 SAME = Sentence(
     N_("Just that is entered already: the same sum, for the same thing and day. If it was given"
        " once more, write what is different.")
@@ -163,9 +167,12 @@ def enter(
 
     It was given already, so nothing is refused for want of room.
     """
+    lock_by_name(f"earlier aid:{organisation.id}")  # a place has one worth, whatever the basis
     lock_scheme(words.scheme)
     if here := written_under(words.key):
         return here
+    if words.key and isinstance(about, Participation):
+        require_no_worth(about, organisation)
     require_new(organisation, value, words, granted_on=granted_on)
     kind = AidKind.DECLARED if declared else AidKind.EARLIER
     entry = write(
@@ -320,6 +327,12 @@ def cents_of(entry: AidEntry, amount: int) -> int:
 def written_under(key: UUID | None) -> AidEntry | None:
     """Return the entry already written under a form's key, if any."""
     return db.session.get(AidEntry, key) if key else None
+
+
+def require_no_worth(place: Participation, organisation: Organisation) -> None:
+    """Refuse a place whose worth is in the ledger by now."""
+    if place not in places_without_aid(organisation):
+        raise Mistake("place", HAS_WORTH)
 
 
 def require_new(

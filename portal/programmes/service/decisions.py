@@ -184,6 +184,7 @@ def prepare(
     """
     require(policy.assesses(actor, application))
     lock(application)
+    db.session.refresh(application, ["reopening"])
     if reason := rules.not_assessed(application) or being_corrected(application, now=now):
         raise Refused(reason)
     if words.outcome is Outcome.ADVANCE and stage_after(application) is None:

@@ -14,6 +14,7 @@ from portal.excellence.indicators.service import readings
 from portal.extensions import db
 from portal.models import Actor, Cluster, OfficePost, OfficeTraining
 from portal.platform import audit
+from portal.platform.database import lock_by_name
 from portal.platform.versions import require_version
 
 FULL_POST = 100
@@ -96,6 +97,7 @@ def require_time(
 ) -> None:
     """Refuse more than one full post for a person at a time."""
     holder = person_id or name_key(words.name)
+    lock_by_name(f"posts:{holder}")
     query = select(OfficePost).where(
         or_(OfficePost.to_on.is_(None), OfficePost.to_on > words.from_on)
     )

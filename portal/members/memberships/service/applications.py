@@ -160,16 +160,10 @@ def require_no_membership(organisation: Organisation, *, actor: Actor, now: date
 
 def require_no_request(organisation: Organisation, refusal: Sentence = ASKED_TO_RENEW) -> None:
     """Refuse an application beside a request to renew: two answers would give two periods."""
-    asked = (
-        select(TierRequest.id)
-        .join(TierRequest.membership)
-        .where(
-            Membership.organisation_id == organisation.id,
-            Membership.ends_on.is_(None),
-            TierRequest.state == TierRequestState.ASKED,
-        )
-    )
-    if db.session.scalar(asked.limit(1)):
+    going_on = select(Membership.id).filter_by(organisation_id=organisation.id, ends_on=None)
+    id = db.session.scalar(going_on.with_for_update())  # as whoever asks to renew does
+    asked = select(TierRequest.id).filter_by(membership_id=id, state=TierRequestState.ASKED)
+    if id and db.session.scalar(asked.limit(1)):
         raise Refused(refusal)
 
 

@@ -11,7 +11,11 @@ from portal.members.memberships.audit_actions import MembershipAction
 from portal.members.memberships.mails import memberships
 from portal.members.memberships.queries import exclusions, terms
 from portal.members.memberships.rules import periods
-from portal.members.memberships.service.memberships import end_membership, lock_membership
+from portal.members.memberships.service.memberships import (
+    end_membership,
+    lock_membership,
+    lock_organisation,
+)
 from portal.members.memberships.workflow import EXCLUSION
 from portal.models import Actor, EndReason, Exclusion, ExclusionState, Membership
 from portal.platform import audit, cluster, mail
@@ -78,6 +82,7 @@ def decide(exclusion: Exclusion, *, actor: Actor, now: datetime) -> bool:
     if two and not still_counts(first, policy.decides_exclusion, exclusion, now=now):
         propose_anew(exclusion, actor=actor, now=now)
         return False
+    lock_organisation(exclusion.membership.organisation)  # before what belongs to it
     step = EXCLUSION.make("decide", exclusion, actor=actor, now=now)
     exclusion.decided_by_id, exclusion.decided_at = actor.id, now
     membership = exclusion.membership

@@ -253,6 +253,7 @@ def end_membership(
     An organisation that is excluded or dissolved loses the membership that would follow, too.
     """
     require_membership_staff(actor=actor)
+    lock_organisation(membership.organisation)  # no next membership is started meanwhile
     lock_membership(membership, now=now)
     if version is not None:  # a colleague may have ended it for another day
         ended = {"ends_on": membership.ends_on, "reason": membership.end_reason}
