@@ -6,7 +6,14 @@ import pytest
 from sqlalchemy import select
 
 from portal.extensions import db
-from portal.models import Application, Milestone, Participation
+from portal.models import (
+    Application,
+    ApplicationMessage,
+    InterviewTime,
+    Milestone,
+    Participation,
+    Person,
+)
 from portal.platform.auth.who import actor_of, request_time
 from portal.platform.database import transaction
 from tests.factories.members import LONG_AGO
@@ -111,3 +118,22 @@ def test_the_public_sees_an_organisation_when_it_is_listed_confirmed_and_a_membe
     for slug, public in slugs.items():
         assert [slug in text for text in everywhere] == [public] * 3, slug
         browser.get("members.show", slug=slug, expect=200 if public else 404)
+
+
+def test_a_member_lists_no_people_messages_or_interviews_of_another_company(app, session, make):
+    rows = []
+    for _company in range(2):
+        row = make.Application(sent=True)
+        make.Affiliation(organisation=row.organisation, ends_at=LONG_AGO)
+        talk = InterviewTime(
+            stage=make.CallStage(), application=row, starts_at=LONG_AGO, minutes=30
+        )
+        session.add(talk)
+        rows.append(
+            (make.colleague(row.organisation), make.ApplicationMessage(application=row), talk)
+        )
+    session.commit()
+    person, message, talk = rows[0]
+    assert ids_listed(app, Person, person) == {person.id}
+    assert ids_listed(app, ApplicationMessage, person) == {message.id}
+    assert ids_listed(app, InterviewTime, person) == {talk.id}

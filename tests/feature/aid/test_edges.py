@@ -193,3 +193,48 @@ def test_the_notice_of_a_grant_that_is_all_taken_back_asks_nobody_to_tell_of_it(
         said = " ".join(contents(db.session.get(AidEntry, grant.id))["paragraphs"])
     assert "need not tell of it" in said
     assert "tell of this grant" not in said
+
+
+def test_each_grant_that_is_not_registered_is_reminded_of(app, session, make):
+    earlier, waiting, _registered = notices = [
+        AidNotice(entry_id=make.AidEntry(kind=AidKind.GRANTED).id, register_due_on=TODAY, **more)
+        for more in ({}, {}, {"registered_on": TODAY})
+    ]
+    session.add_all(notices)
+    session.flush()
+    session.add(Reminder(subject_id=earlier.id, rule=queries.REGISTER, sent_at=NOW))
+    session.commit()
+    with app.app_context(), transaction():
+        assert [notice.id for notice in queries.notices_to_remind(TODAY)] == [waiting.id]
+
+
+def test_the_grants_of_a_place_are_not_those_of_another(app, session, make):
+    places = [make.Participation() for _each in range(2)]
+    own, _other = (make.AidEntry(about_type="participation", about_id=p.id) for p in places)
+    session.commit()
+    with app.app_context(), transaction(writing=False):
+        assert [entry.id for entry, *_left in queries.grants_about(places[0])] == [own.id]
+
+
+def test_only_its_own_later_grants_rest_on_the_history_of_a_company(app, session, make, company):
+    make.AidHistory(created_at=days(-9))
+    make.AidHistory(organisation_id=company.id, created_at=days(-5))
+    make.AidEntry(organisation=company, kind=AidKind.GRANTED, created_at=days(-6))
+    make.AidEntry(organisation=company, kind=AidKind.EARLIER, created_at=days(-4))
+    make.AidEntry(kind=AidKind.GRANTED, created_at=days(-3))
+    make.AidEntry(organisation=company, kind=AidKind.GRANTED, granted_on=TODAY)
+    session.commit()
+    with app.app_context(), transaction(writing=False):
+        assert queries.granted_on_history(company.id, [company.id]) == TODAY
+
+
+def test_letters_on_aid_go_to_programme_staff_outside_the_company(app, session, make, company):
+    inside, former, elsewhere = (make.staff("programmes") for _each in range(3))
+    make.staff("editor")
+    make.Affiliation(person=inside, organisation=company)
+    make.Affiliation(person=former, organisation=company, ends_at=days(-1))
+    make.Affiliation(person=elsewhere)
+    session.commit()
+    with app.app_context(), transaction(writing=False):
+        team = queries.programme_team(outside=company.id, now=days(0))
+        assert {person.id for person in team} == {former.id, elsewhere.id}

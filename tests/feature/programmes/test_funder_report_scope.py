@@ -105,3 +105,10 @@ def test_money_is_the_budget_of_the_programme_and_what_was_paid_in_the_period(
         paid = {"line": line, "text": "A stand", "amount": 100_00, "entered_by_id": team.id}
         session.add_all([Expense(spent_on=day, **paid) for day in EDGES])
     assert counted("money.budget", "money.spent") == [5_000_00, 200_00]
+
+
+def test_milestones_of_another_programme_are_left_out(make, place, counted):
+    elsewhere = make.Participation(joined_on=place.joined_on, state=ParticipationState.ACTIVE)
+    for participation in (place, elsewhere):
+        make.Milestone(participation=participation, due_on=FIRST)
+    assert counted("milestones.due") == [1]

@@ -8,6 +8,7 @@ import pytest
 from portal.members.accounts import policy as accounts_policy
 from portal.members.memberships import policy as memberships_policy
 from portal.members.organisations import policy as organisations_policy
+from portal.members.privacy import policy as privacy_policy
 from portal.models import Actor, AffiliationRole, StaffRole, Standing
 
 FIRM, OTHER, ME = UUID(int=1), UUID(int=2), UUID(int=9)
@@ -89,6 +90,16 @@ TABLE = [
     (accounts_policy.gives_grants, PERSON, "n n n n n  n n n y"),
     (accounts_policy.ends_grant, PERSON, "n n n n n  n n n y"),
     (accounts_policy.looks_into_person, PERSON, "n n n n n  y n n y"),
+    (accounts_policy.owns_address, OF_IT, "n n n n n  n n n n"),
+    (accounts_policy.claims_address, OF_IT, "n n n n n  n n n n"),
+    (accounts_policy.unlinks_identity, OF_IT, "n n n n n  n n n n"),
+    (organisations_policy.verifies_domain, OF_IT, "n n n n n  y n n y"),
+    (organisations_policy.checks_identity, ORGANISATION, "n n n n n  y n n y"),
+    (organisations_policy.reads_notes, ORGANISATION, "n n n n n  y y y y"),
+    (privacy_policy.handles, OF_IT, "n n n n n  y n n y"),
+    (privacy_policy.handles, MINE, "n n n n n  n n n n"),
+    (privacy_policy.closes, PERSON, "n n n n n  y n n y"),
+    (privacy_policy.closes, MYSELF, "n n n n n  n n n n"),
 ]
 
 
@@ -112,3 +123,11 @@ def test_some_pages_ask_for_a_role_alone():
         "membership": (False, True),
         "admin": (True, True),
     }
+
+
+@pytest.mark.parametrize(
+    "may", [memberships_policy.changes_membership, organisations_policy.compares_with_register]
+)
+def test_staff_do_not_act_on_their_own_organisation(may):
+    assert may(somebody("member", staff=["membership"], where=OTHER), OF_IT)
+    assert not may(somebody("member", staff=["membership"]), OF_IT)

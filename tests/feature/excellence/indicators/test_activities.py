@@ -109,3 +109,12 @@ def test_news_in_english_has_to_be_of_the_twelve_months(reading, make):
     assert "news in English" in reading("months_with_news").lacks
     article.published_at += timedelta(days=1)
     assert not reading("months_with_news").lacks
+
+
+def test_an_old_session_and_an_empty_one_of_a_cancelled_cohort_are_no_activity(read, make):
+    make.CohortSession(starts_at=NOW - timedelta(days=400))
+    empty = make.CohortSession(starts_at=NOW - timedelta(days=3), cohort__state="cancelled")
+    attendance = make.Attendance(session_id=empty.id, came=False)
+    assert read("activities")[0] == 0
+    attendance.came = True
+    assert read("activities")[0] == 1

@@ -1,8 +1,11 @@
 """Sheets of indicators that are not official, or do not count yet."""
 
+from datetime import date
+
 import pytest
 from sqlalchemy import select
 
+from portal.excellence.indicators.queries.indicators import set_in_force
 from portal.models import Indicator, IndicatorSet
 from tests.feature.excellence.indicators.test_sets import NOW, founded  # noqa: F401
 
@@ -37,3 +40,10 @@ def test_the_minimum_of_a_sheet_that_is_not_official_is_an_aim(bring, session):
 
 def test_a_sheet_that_counts_later_says_from_when(bring):
     assert "They count from 1 January 2027." in bring(valid_from="2027-01-01").main.text
+
+
+def test_a_sheet_is_in_force_from_its_day(app, bring):
+    bring(valid_from="2027-01-01")
+    with app.app_context():
+        names = [set_in_force(day).name for day in (date(2026, 12, 31), date(2027, 1, 1))]
+    assert [name == "Draft" for name in names] == [False, True]

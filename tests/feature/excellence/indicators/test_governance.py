@@ -294,3 +294,22 @@ def test_a_cancelled_meeting_makes_no_members_work_together(read, make, member):
     assert read("members_cooperating") == (100, ["Fjord"])
     meeting.state = BodyMeetingState.CANCELLED
     assert read("members_cooperating") == (0, [])
+
+
+def test_an_old_vote_and_what_another_body_resolved_show_no_life(read, make):
+    board = make.Body(name_en="Board", mandate_en="It leads the cluster.")
+    make.BodySeat(body=board)
+    old = {"opens_at": NOW - timedelta(days=409), "closes_at": NOW - timedelta(days=400)}
+    make.Ballot(body=board, state=BallotState.CERTIFIED, certified_at=old["closes_at"], **old)
+    group = make.Body(kind=BodyKind.WORKING_GROUP)
+    for _each in range(2):
+        resolution = make.Resolution(body=group, decided_on=TODAY)
+        make.WrittenProcedure(body=group, state="decided", resolution=resolution)
+    assert read("deciding_bodies") == read("working_groups") == (0, [])
+
+
+def test_a_seat_on_the_board_is_no_cooperation(read, make, member):
+    fjord, board = member("Fjord"), make.Body(kind=BodyKind.BOARD)
+    make.BodySeat(body=board, person=make.colleague(fjord), organisation=fjord)
+    held(make, board, 30)
+    assert read("members_cooperating") == (0, [])

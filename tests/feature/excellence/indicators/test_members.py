@@ -185,3 +185,13 @@ def test_a_member_is_listed_with_the_day_of_the_last_talk(reading, make, member)
     for day in (date(2026, 4, 1), date(2025, 9, 1)):
         make.ContactNote(organisation=nordlys, held_on=day)
     assert [row.on for row in reading("members_contacted").counted] == [date(2026, 4, 1)]
+
+
+def test_a_role_in_a_project_is_a_proof_only_while_both_last(read, make, member):
+    for name, more in (
+        ("Stays", {}),
+        ("Left", {"left_on": TODAY}),
+        ("Planned", {"initiative__state": "draft"}),
+    ):
+        make.InitiativePartner(organisation=member(name), created_at=NOW - timedelta(9), **more)
+    assert read("committed_members") == (1, ["Stays"])
