@@ -16,6 +16,7 @@ from portal.members.memberships.mails import applications as applications_mails
 from portal.members.memberships.queries import applications as applications_queries
 from portal.members.memberships.queries import prices
 from portal.members.memberships.queries import terms as terms_queries
+from portal.members.memberships.queries.tier_requests import has_open_request
 from portal.members.memberships.rules import applications as applications_rules
 from portal.members.memberships.service.application_steps import (
     applicant_recipients,
@@ -42,8 +43,6 @@ from portal.models import (
     MembershipTier,
     Organisation,
     TierPrice,
-    TierRequest,
-    TierRequestState,
 )
 from portal.platform import audit, cluster, mail
 from portal.platform.audit import About
@@ -160,10 +159,9 @@ def require_no_membership(organisation: Organisation, *, actor: Actor, now: date
 
 def require_no_request(organisation: Organisation, refusal: Sentence = ASKED_TO_RENEW) -> None:
     """Refuse an application beside a request to renew: two answers would give two periods."""
-    going_on = select(Membership.id).filter_by(organisation_id=organisation.id, ends_on=None)
-    id = db.session.scalar(going_on.with_for_update())  # as whoever asks to renew does
-    asked = select(TierRequest.id).filter_by(membership_id=id, state=TierRequestState.ASKED)
-    if id and db.session.scalar(asked.limit(1)):
+    going_on = select(Membership).filter_by(organisation_id=organisation.id, ends_on=None)
+    membership = db.session.scalar(going_on.with_for_update())  # as whoever asks to renew does
+    if membership and has_open_request(membership):
         raise Refused(refusal)
 
 
