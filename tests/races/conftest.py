@@ -26,7 +26,7 @@ def pending(app, session, make):
 
 
 @pytest.fixture
-def overlap(app, session):
+def at_once(app, session):
     """Send a second request before the first commits, and return the answer to the second."""
 
     def send(first, second):
