@@ -35,7 +35,7 @@ from portal.aid.queries.ledger import taken_back
 from portal.aid.rate_fields import RateOfThatDay
 from portal.core.amounts import named_currencies, without_euro
 from portal.core.dates import DAY_FIRST, MONTH_FIRST
-from portal.core.errors import Refused
+from portal.core.errors import Clash, Mistake, Refused
 from portal.core.wording import N_, Bilingual, Money, Sentence
 from portal.models import AidEntry, AidNotice, AidScheme, Organisation, Participation
 from portal.platform.auth.who import request_time
@@ -47,10 +47,6 @@ from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.organisations import OrganisationField
 from portal.web.money import KronerField
 
-SAME_SUM = N_(
-    "This sum is on the account already, without a place: “%(purpose)s” of %(day)s. If it is the"
-    " same aid, take that line back first. If not, tick the box."
-)
 ROOM = N_("%(scheme)s: room for %(left)s")
 NAME_THE_LAW = InputRequired(_("Name the law or the regulation."))
 WORDS = MaxLength(LONGEST_TEXT)
@@ -266,17 +262,10 @@ class FormerPlaceForm(EarlierAidForm, ForPlaceForm):
             form.place.data, form.granted_on.data = str(place.id), place.joined_on
         return form
 
-    def validate_amount(self, field: Field) -> None:
-        """Ask where the worth of a place may have come with a pasted list already."""
-        place, amount = self.chosen_place, field.data
-        if self.is_another.data or self.grantor.data or field.errors or not (place and amount):
-            return
-        if self.currency.data not in {KRONER, EURO}:  # refused at its own field, after this
-            return
-        if same := doubles.entered_without_place(place.organisation_id, amount, self.currency.data):
-            self.may_be_double = True
-            values = {"purpose": same.purpose, "day": same.granted_on}
-            raise ValidationError(translate_sentence(Sentence(SAME_SUM, values)))
+    def refuse(self, refusal: Mistake | Clash) -> None:
+        """Offer the box for another grant where the ledger has this sum already."""
+        super().refuse(refusal)
+        self.may_be_double = isinstance(refusal, Mistake) and refusal.field == "amount"
 
 
 class DeclaredAidForm(EarlierAidForm):

@@ -14,7 +14,8 @@ from sqlalchemy import delete, select
 
 from portal.aid import mails as letters
 from portal.aid.audit_actions import AidAction
-from portal.aid.pasted_lines import PastedGrant
+from portal.aid.pasted_lines import PastedGrant, WrongLine
+from portal.aid.queries import doubles
 from portal.aid.queries import ledger as queries
 from portal.aid.queries.accounts import places_without_aid
 from portal.aid.queries.ledger import REGISTER
@@ -45,12 +46,18 @@ from portal.platform.database import lock_by_name
 from portal.platform.locks import lock
 from portal.platform.organisations import people_who_bind
 
+#: The lock under which earlier aid is entered: a grant counts once, whatever basis is named.
+EARLIER_AID = "earlier aid"
 #: So long before its day people are reminded of the public register.
 SOON = timedelta(days=7)
 TOGETHER = N_("Counted together with %(companies)s.")
 OWN = N_("%(company)s is an organisation of yours. Ask a colleague to enter its aid.")
 TOO_EARLY = N_("It was granted on %(day)s. Choose that day or a later one.")
 HAS_WORTH = Sentence(N_("Somebody has just entered what this place is worth."))
+SAME_SUM = N_(
+    "This sum is on the account already, without a place: “%(purpose)s” of %(day)s. If it is the"
+    " same aid, take that line back first. If not, tick the box."
+)
 SAME = Sentence(
     N_("Just that is entered already: the same sum, for the same thing and day. If it was given"
        " once more, write what is different.")
@@ -160,19 +167,23 @@ def enter(
     granted_on: date,
     declared: bool,
     about: Row | None = None,
+    is_another: bool = False,
     actor: Actor,
     now: datetime,
 ) -> AidEntry:
     """Enter what was given before today: by us, or by others as the company declares.
 
-    It was given already, so nothing is refused for want of room.
+    It was given already, so nothing is refused for want of room. With `is_another`, a place may
+    be worth a sum that is on the account already.
     """
-    lock_by_name(f"earlier aid:{organisation.id}")  # a place has one worth, whatever the basis
+    lock_by_name(EARLIER_AID)
     lock_scheme(words.scheme)
     if here := written_under(words.key):
         return here
     if words.key and isinstance(about, Participation):
         require_no_worth(about, organisation)
+        if not (declared or is_another):
+            require_not_pasted(organisation, value)
     require_new(organisation, value, words, granted_on=granted_on)
     kind = AidKind.DECLARED if declared else AidKind.EARLIER
     entry = write(
@@ -192,8 +203,11 @@ def enter_lines(
     What is in the ledger already is left out: a list that grew is pasted again. Raises Refused
     where a grant has no rate.
     """
+    lock_by_name(EARLIER_AID)
     lock_scheme(scheme)
     new = queries.not_entered(grants, scheme)
+    if twice := doubles.entered_with_place(new):
+        raise Mistake("lines", WrongLine(twice[0].line, "place", twice[0].granted_on).reason)
     for each in new:
         if actor.belongs_to(each.organisation.id):
             raise Mistake("lines", Sentence(OWN, {"company": each.organisation.display_name}))
@@ -333,6 +347,13 @@ def require_no_worth(place: Participation, organisation: Organisation) -> None:
     """Refuse a place whose worth is in the ledger by now."""
     if place not in places_without_aid(organisation):
         raise Mistake("place", HAS_WORTH)
+
+
+def require_not_pasted(organisation: Organisation, value: AidValue) -> None:
+    """Refuse the worth of a place that may have come with a pasted list already."""
+    if same := doubles.entered_without_place(organisation.id, value.amount, value.currency):
+        values = {"purpose": same.purpose, "day": same.granted_on}
+        raise Mistake("amount", Sentence(SAME_SUM, values))
 
 
 def require_new(

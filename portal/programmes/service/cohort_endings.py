@@ -243,10 +243,14 @@ def reopen_cohort(
     *,
     reason: str,
     by_language: Bilingual | None = None,
+    declared: bool = True,
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Bring back a cohort that somebody else ended, with all that ended with it."""
+    """Bring back a cohort that somebody else ended, with all that ended with it.
+
+    Aid is granted again only if the companies have `declared` what they had from others.
+    """
     lock_cohort(cohort.id)
     ending = queries.last_ending(cohort)
     ended = queries.ended_with(cohort, ending)
@@ -259,12 +263,17 @@ def reopen_cohort(
     about = About(step=step, note=reason)
     audit.record(ProgrammeAction.COHORT_REOPENED, cohort, actor=actor, now=now, about=about)
     why = quote_reason(reason, by_language)
-    reinstate_all(ended, reason=why, actor=actor, now=now)
+    reinstate_all(ended, reason=why, declared=declared, actor=actor, now=now)
     restore_mentorings_and_sessions(cohort, ending, actor=actor, now=now)
 
 
 def reinstate_all(
-    ended: Sequence[AuditEvent], *, reason: Quotation | str, actor: Actor, now: datetime
+    ended: Sequence[AuditEvent],
+    *,
+    reason: Quotation | str,
+    declared: bool = True,
+    actor: Actor,
+    now: datetime,
 ) -> None:
     """Bring back what ended with a cohort, with more time for what came due meanwhile."""
     drafts_last = sorted(ended, key=lambda event: event.before == ApplicationState.DRAFT.value)
@@ -273,6 +282,8 @@ def reinstate_all(
         row = db.session.get_one(kind, event.subject_id)
         lock(row)
         if row.state.value == ended_as(event):  # else it has moved on by itself
+            if isinstance(row, Participation) and not declared:
+                support.require_nothing_taken_back(row)
             bring_back(row, event, reason=reason, actor=actor, now=now)
     for event in ended:  # once their milestones are back, too
         if event.subject_type == Participation.__tablename__:

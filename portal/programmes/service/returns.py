@@ -24,7 +24,7 @@ from portal.programmes.queries.applications import live_application
 from portal.programmes.queries.cohorts import lock_waiting_applications
 from portal.programmes.queries.organisations import lock_organisation
 from portal.programmes.rules.offers import COHORT_OVER, OVER
-from portal.programmes.service import mentorings, milestones
+from portal.programmes.service import mentorings, milestones, support
 from portal.programmes.service.cohort_endings import reinstate_milestone, reinstate_participation
 from portal.programmes.service.cohort_sessions import calendars_follow
 from portal.programmes.service.cohorts import end_waits
@@ -48,12 +48,14 @@ def readmit(
     *,
     reason: str,
     by_language: Bilingual | None = None,
+    declared: bool = True,
     actor: Actor,
     now: datetime,
 ) -> None:
     """Let a company take part again as before it left, while there is a place for it.
 
     One that was put back on the waiting list waits no more; a withdrawn application stands again.
+    Aid is granted again only if the company has `declared` what it had from others.
     """
     if not policy.guides(actor, participation):
         raise NotAllowed
@@ -66,6 +68,8 @@ def readmit(
     lock(participation)
     if refusal := why_not_readmitted(participation):
         raise Refused(refusal)
+    if not declared:
+        support.require_nothing_taken_back(participation)
     departure = present(queries.last_departure(participation))
     why = quote_reason(reason, by_language)
     with calendars_follow(participation.cohort, now=now):

@@ -50,6 +50,9 @@ SO_MANY = {
     SupportKind.HOURS: N_("Hours with a mentor: %(number)s"),
     SupportKind.DESK: N_("Months at a desk: %(number)s"),
 }
+JUST_TAKEN_BACK = Sentence(
+    N_("Somebody has just taken back aid that would be granted again. Open the form anew.")
+)
 ALREADY_ADJUSTED = Sentence(N_("Somebody has looked at this already."))
 TOO_MUCH = Sentence(N_("That is more than the company was given."))
 CHANGED = Sentence(
@@ -286,6 +289,12 @@ def take_back_unused(
     participation.aid_settled_at = now
     about = audit.About(organisation_id=participation.organisation_id, note=reason)
     audit.record(CohortAction.AID_SETTLED, participation, actor=actor, now=now, about=about)
+
+
+def require_nothing_taken_back(participation: Participation) -> None:
+    """Refuse a return that would grant aid again, where nobody asked for a declaration."""
+    if still_taken_back(participation):
+        raise Refused(JUST_TAKEN_BACK)
 
 
 def bring_back(participation: Participation, *, actor: Actor, now: datetime) -> None:

@@ -51,7 +51,14 @@ def reopen_cohort(cohort: Cohort, form: ReopenCohortForm) -> ResponseReturnValue
     if form.accepted:
         reason = form.reason.data or ""
         both, now = form.reason_by_language(), request_time()
-        service.reopen_cohort(cohort, reason=reason, by_language=both, actor=actor, now=now)
+        service.reopen_cohort(
+            cohort,
+            reason=reason,
+            by_language=both,
+            declared="declared" in form,
+            actor=actor,
+            now=now,
+        )
         told = _("The cohort is back, and everybody concerned is told.")
         flash(_("Saved.") if is_for_the_record(cohort) else told, "good")
         return redirect(url_for(".manage_cohort", id=cohort.id))

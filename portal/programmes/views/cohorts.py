@@ -297,6 +297,7 @@ def readmit(participation: Participation, form: ReadmitForm) -> ResponseReturnVa
         participation,
         reason=form.reason.data or "",
         by_language=form.reason_by_language(),
+        declared=comes_back,
         actor=current_actor(),
         now=request_time(),
     )

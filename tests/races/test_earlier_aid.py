@@ -1,0 +1,66 @@
+"""Aid that two people enter, take back or bring back at once."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.aid.service import ledger
+from portal.models import AidEntry, CohortState
+from tests.factories.base import days
+from tests.support.overlaps import meanwhile
+
+pytestmark = pytest.mark.on_postgresql
+
+WHY = {"reason": "They said so."}
+
+
+@pytest.fixture
+def place(make):
+    make.AidScheme(key="small")
+    company = make.Organisation(display_name="Fjordlyd")
+    make.AidHistory(organisation_id=company.id)
+    return make.Participation(organisation=company, cohort__state=CohortState.RUNNING)
+
+
+@pytest.fixture
+def worth(pending, place):
+    aid = {"scheme": "small", "amount": "5000", "currency": "EUR", "purpose": "Incubator"}
+    aid |= {"granted_on": days(-200).date(), "place": place.id}
+    return pending("aid.enter_earlier", aid, slug=place.organisation.slug)
+
+
+def pasted(pending, amount):
+    line = f"Fjordlyd\t{days(-200).date()}\t{amount}\tEUR\t\tA desk"
+    return pending("aid.enter_list", {"scheme": "small", "lines": line})
+
+
+def euros(session):
+    return sorted(session.scalars(select(AidEntry.cents // 100)))
+
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_a_pasted_line_and_the_worth_of_a_place_count_once(session, pending, at_once, worth, order):
+    assert at_once(*[worth, pasted(pending, 5000)][::order]).status_code == 422
+    assert euros(session) == [5000]
+
+
+def test_a_list_and_an_entry_do_not_wait_for_each_other(app, session, pending, worth):
+    paste = pasted(pending, 700)
+    with meanwhile(app, worth, after=(ledger, "lock_scheme")):
+        paste()
+    assert euros(session) == [700, 5000]
+
+
+@pytest.mark.parametrize("with_cohort", [False, True])
+def test_no_aid_returns_without_a_declaration(session, pending, at_once, place, worth, with_cohort):
+    worth()
+    if with_cohort:
+        ending = WHY | {f"company_{place.id.hex}": "ends"}
+        pending("programmes.end_cohort", ending, id=place.cohort_id, move="cancel")()
+        back = pending("programmes.reopen_cohort", WHY, id=place.cohort_id)
+    else:
+        pending("programmes.leave_cohort", WHY, id=place.id)()
+        back = pending("programmes.readmit", WHY, id=place.id)
+    settle = pending("programmes.settle_aid", WHY | {"amount": "2000"}, id=place.id)
+    answer = at_once(settle, back)
+    assert euros(session) == [-2000, 5000]
+    assert "has just taken back" in answer.text
