@@ -69,3 +69,11 @@ def test_a_lapsed_member_applies_or_asks_to_renew(session, make, pending, at_onc
     ask = pending("members.ask_about_membership", {}, by=per, slug=firm.slug)
     assert at_once(*[apply, ask][::order]).status_code == 409
     assert bool(session.scalar(select(TierRequest.id))) != bool(draft.submitted_at)
+
+
+def test_no_two_figures_get_one_name(make, pending, at_once):
+    old = make.Figure(name_en="Pilots", name_nb="Piloter", archived_at=days(-1))
+    new = pending("programmes.make_figure", {"name_en": "Pilots", "name_nb": "Piloter"})
+    restore = pending("programmes.move_figure", id=old.id, move="restore")
+    assert at_once(new, restore).status_code == 409
+    assert old.archived_at

@@ -119,8 +119,15 @@ def enter(
     propagate_closure(request, was_over=was_over, actor=actor, now=now)
 
 
+def lock_consent(request: FigureRequest) -> None:
+    """Read afresh whether an applicant agrees to be asked, and let a withdrawal wait."""
+    if request.application:
+        lock(request.application, shared=True)
+
+
 def ask_company(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
     """Ask a company again. What staff entered for it, perhaps by mistake, counts no more."""
+    lock_consent(request)
     was_over = request.fate in OVER
     ask_again(request, actor=actor, now=now)
     for value in last_values(request.values).values():
@@ -175,6 +182,7 @@ def ask_back(request: FigureRequest, question: str, *, actor: Actor, now: dateti
     """Ask a company about its figures. Until it answers they do not count."""
     if not question.strip():
         raise Mistake("question", WHAT)
+    lock_consent(request)
     lock(request)
     FIGURES.make("return", request, actor=actor, now=now)
     request.question, request.reply = question, ""

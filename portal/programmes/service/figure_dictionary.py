@@ -22,6 +22,7 @@ from portal.models import (
     Programme,
 )
 from portal.platform import audit
+from portal.platform.database import lock_by_name
 from portal.platform.locks import lock
 from portal.platform.versions import bump_version, require_version
 from portal.programmes.audit_actions import FigureAction
@@ -130,6 +131,7 @@ def require_new_names(words: FigureWords, *, but: Figure | None = None) -> None:
 
 def names_in_use(*, but: Figure | None) -> set[str]:
     """Return the names of the other figures that are asked, without their case."""
+    lock_by_name("names of figures")  # whoever asks is about to take one
     others = [figure for figure in queries.figures_to_ask() if figure is not but]
     return {name.casefold() for each in others for name in (each.name_en, each.name_nb) if name}
 

@@ -12,7 +12,7 @@ from portal.governance.votes.queries import deputies as queries
 from portal.governance.votes.queries.electorate import VotingRight
 from portal.governance.votes.rules import ballots as rules
 from portal.governance.votes.service.ballots import lock
-from portal.governance.votes.service.votes import record_for_organisation
+from portal.governance.votes.service.votes import lock_entitlement, record_for_organisation
 from portal.models import Actor, BallotDeputy, BallotState, Person
 from portal.platform import mail
 from portal.platform.organisations import is_affiliated, people_who_bind
@@ -99,5 +99,7 @@ def require_useful(right: VotingRight, *, actor: Actor, now: datetime) -> None:
         raise NotAllowed
     lock(right.ballot)
     phase = rules.phase(right.ballot, now=now)
-    if phase not in {BallotState.SCHEDULED, BallotState.OPEN} or right.voted_at:
+    entitlement = lock_entitlement(right.ballot.id, right.organisation_id)
+    has_voted = entitlement is not None and entitlement.voted_at is not None
+    if phase not in {BallotState.SCHEDULED, BallotState.OPEN} or has_voted:
         raise Refused(TOO_LATE)

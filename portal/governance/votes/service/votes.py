@@ -11,6 +11,7 @@ from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
 from portal.governance.votes import policy
 from portal.governance.votes.audit_actions import BallotAction
+from portal.governance.votes.queries import deputies
 from portal.governance.votes.queries.electorate import VotingRight
 from portal.governance.votes.rules import ballots as rules
 from portal.governance.votes.service.ballots import lock, note_times
@@ -51,6 +52,8 @@ def cast(right: VotingRight, option_ids: Collection[UUID], *, actor: Actor, now:
     if lacks_factor(actor):
         raise NotAllowed(NEEDS_FACTOR)
     require_open(ballot, now=now)
+    if not policy.names_deputy(actor, right):
+        require_still_deputy(right, actor=actor)
     options = require_choice(ballot, option_ids)
     entitlement = lock_entitlement(ballot.id, right.organisation_id)
     if entitlement is None:
@@ -72,6 +75,13 @@ def record_for_organisation(
     part = audit.in_both("part", Bilingual.of(right.ballot, "title"))
     about = About(organisation_id=organisation.id, details=part)
     audit.record(action, organisation, actor=actor, now=now, about=about)
+
+
+def require_still_deputy(right: VotingRight, *, actor: Actor) -> None:
+    """Refuse a deputy who was released while they waited for the lock."""
+    deputy = deputies.deputy(right.ballot.id, right.organisation_id)
+    if deputy is None or deputy.person_id != actor.id:
+        raise NotAllowed
 
 
 def require_open(ballot: Ballot, *, now: datetime) -> None:
