@@ -23,7 +23,7 @@ from tests.support import postgres
 from tests.support.browser import Browser
 from tests.support.databases import Database, migrated_database, temporary_database
 
-pytest_plugins = ["tests.support.order", "tests.support.parts"]
+pytest_plugins = ["tests.support.midnight", "tests.support.order", "tests.support.parts"]
 
 KINDS = ("sqlite", "postgresql")
 

@@ -20,7 +20,6 @@ from tests.races.concurrency import Race, load_actor
 pytestmark = pytest.mark.both_databases
 
 PEOPLE, LEFT = 6, 2
-TODAY = clock.now().date()
 
 used = benefits_queries.used_quantity
 
@@ -68,8 +67,8 @@ def join(organisation_id: UUID, tier_id: UUID, staff_id: UUID) -> None:
         memberships.start_membership(
             db.session.get_one(Organisation, organisation_id),
             db.session.get_one(MembershipTier, tier_id),
-            from_on=date(TODAY.year, 1, 1),
-            to_on=date(TODAY.year + 1, 1, 1),
+            from_on=date(clock.now().year, 1, 1),
+            to_on=date(clock.now().year + 1, 1, 1),
             actor=load_actor(staff_id),
             now=clock.now(),
         )
