@@ -9,11 +9,13 @@ from flask_babel import gettext as _
 
 from portal.core.errors import Clash, Mistake, TooOften
 from portal.extensions import db
+from portal.models import Actor
 from portal.platform import outages
 from portal.platform.auth.who import find_actor, forget_rights, touch
 from portal.platform.database import begin, lock_by_name
 from portal.platform.locks import lock_account
 from portal.web import confirmation, form_rates, unsent_forms
+from portal.web.failed_commits import cookie_follows_rollback, retry_on_deadlock
 from portal.web.forms.form import Form
 from portal.web.forms.resending import require_same_answers
 from portal.web.forms.uploads import discard_files, kept_files, store_files
@@ -127,12 +129,12 @@ class Visit:
 
     def write(self) -> Response:
         """Do the deed and keep it; a mistake that only the deed could find goes to its field."""
-        kept: Container[str] = ()
         try:
-            response = self.answer(self.begin_writing())
-            if response.status_code < 400:
-                kept = kept_files(self.form) if self.form is not None else ()
-                db.session.commit()
+            actor = find_actor()
+            if self.form is not None:
+                db.session.rollback()
+                store_files(self.form)  # while no transaction waits for the store
+            response, kept = retry_on_deadlock(lambda: self.act(actor))
         except Exception as failure:
             if self.form is None or outages.is_unsure(failure):
                 raise
@@ -146,13 +148,19 @@ class Visit:
             discard_files(self.form, but=kept)
         return response
 
-    def begin_writing(self) -> tuple[object, ...]:
-        """Store the files, begin the transaction, and return the subjects as they are in it."""
-        actor = find_actor()
+    @cookie_follows_rollback()
+    def act(self, actor: Actor | None) -> tuple[Response, Container[str]]:
+        """Run the view and commit; return its answer, and the keys of the files that it kept."""
+        response = self.answer(self.begin_writing(actor))
+        if response.status_code >= 400:
+            return response, ()
+        kept = kept_files(self.form) if self.form is not None else ()
+        db.session.commit()
+        return response, kept
+
+    def begin_writing(self, actor: Actor | None) -> tuple[object, ...]:
+        """Begin the transaction, and return the subjects as they are in it."""
         forget_rights()
-        db.session.rollback()
-        if self.form is not None:
-            store_files(self.form)  # while no transaction waits for the store
         begin(writing=True)
         if token := request.form.get("csrf_token"):  # a double click's second half waits here
             lock_by_name(request.path + token)

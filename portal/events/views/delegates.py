@@ -404,7 +404,7 @@ def message_delegates(event: Event, form: MessageForm) -> ResponseReturnValue:
     flash(ngettext("%(num)s e-mail is on its way.", "%(num)s e-mails are on their way.", number))
     filters = DelegateFilter.of(request.args)
     if rest := not_listed(event, form, filters):
-        return message_to_rest(event, form, filters, rest=rest)
+        return message_to_rest(event, after_listed(form, filters), rest=rest)
     return redirect(url_for(".delegates", slug=event.slug))
 
 
@@ -423,13 +423,13 @@ def after_listed(form: MessageForm, filters: DelegateFilter) -> DelegateFilter:
 
 
 def message_to_rest(
-    event: Event, form: MessageForm, filters: DelegateFilter, *, rest: Sequence[Delegate]
+    event: Event, following: DelegateFilter, *, rest: Sequence[Delegate]
 ) -> ResponseReturnValue:
     """Show a message that was sent once more, with the next delegates as its readers."""
-    following = after_listed(form, filters)
+    form = MessageForm()  # the one that was sent keeps its readers, for a second try
     form.offer(rest)
     form.ids.data = [
-        row.id for row in rest if filters.state or row.state is DelegateState.CONFIRMED
+        row.id for row in rest if following.state or row.state is DelegateState.CONFIRMED
     ]
     flash(_("It has not gone to those below yet. Send it to them, too."), "warning")
     args: dict[str, Any] = {**following.to_address(), "after": following.after, "slug": event.slug}
