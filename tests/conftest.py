@@ -9,6 +9,7 @@ import gc
 from collections.abc import Callable, Iterator
 from datetime import datetime
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 from flask import Flask
@@ -18,6 +19,7 @@ from portal.cli.catalogues import compile_all
 from portal.core import clock
 from portal.extensions import db
 from portal.platform import throttle
+from portal.web import failed_commits
 from tests import factories
 from tests.support import postgres
 from tests.support.browser import Browser
@@ -56,6 +58,13 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
 @pytest.fixture(scope="session", autouse=True)
 def _compile_catalogues() -> None:
     compile_all()
+
+
+@pytest.fixture(autouse=True)
+def _no_retry() -> Iterator[None]:
+    """Let a deadlock fail its request: a second try would hide a wrong order of locks."""
+    with patch.object(failed_commits, "DEADLOCK_DETECTED", ""):
+        yield
 
 
 @pytest.fixture(scope="session")

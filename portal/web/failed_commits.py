@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from copy import deepcopy
 from typing import TypeVar
 
-from flask import session
+from flask import request, session
 from flask_login import current_user
 from sqlalchemy.exc import OperationalError, SQLAlchemyError
 
@@ -41,5 +41,5 @@ def retry_on_deadlock(transaction: Callable[[], Result]) -> Result:
         # After signing in, a second try would act under a session that was rolled back.
         if outages.code_of(error) != DEADLOCK_DETECTED or current_user.get_id() != token:
             raise
-    log.warning("a request is tried again after a deadlock")
+    log.warning("a request is tried again after a deadlock", extra={"endpoint": request.endpoint})
     return transaction()

@@ -26,6 +26,11 @@ from tests.support.overlaps import meanwhile
 pytestmark = pytest.mark.on_postgresql
 
 
+@pytest.fixture
+def _no_retry():
+    """Here requests are tried again, as in production."""
+
+
 def commits_fail(*conditions):
     """Let PostgreSQL raise one of its errors at each of the next commits."""
     waiting, commit = list(conditions), db.session.commit
