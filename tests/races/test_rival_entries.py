@@ -1,5 +1,7 @@
 """Of two entries that exclude each other one is refused, also when they are sent at once."""
 
+from datetime import timedelta
+
 import pytest
 from sqlalchemy import select
 
@@ -10,7 +12,7 @@ pytestmark = pytest.mark.on_postgresql
 
 
 def day(number):
-    return days(number).date()
+    return days(0).date() + timedelta(days=number)
 
 
 def test_the_worth_of_a_place_is_entered_once(session, make, pending, at_once):
