@@ -107,6 +107,13 @@ def test_a_browser_that_signs_out_stays_signed_out(office):
     assert office.client.get("/desk").location.startswith("/sign-in")
 
 
+def test_signing_out_ends_the_session_on_the_second_try(office, session):
+    with commits_fail("deadlock_detected"):
+        office.send("members.sign_out")
+    assert session.scalars(select(LoginSession)).one().ended_at
+    assert office.client.get("/desk").location.startswith("/sign-in")
+
+
 def test_signing_in_is_not_tried_again(app, browser, session, make):
     typed = {"email": "kari@example.org", "password": "tall spruce over slow water"}
     with app.app_context():
