@@ -13,7 +13,7 @@ from portal.governance.votes.queries.electorate import VotingRight
 from portal.governance.votes.rules import ballots as rules
 from portal.governance.votes.service.ballots import lock
 from portal.governance.votes.service.votes import lock_entitlement, record_for_organisation
-from portal.models import Actor, BallotDeputy, BallotState, Person
+from portal.models import Actor, Ballot, BallotDeputy, BallotState, Person
 from portal.platform import mail
 from portal.platform.organisations import is_affiliated, people_who_bind
 
@@ -98,8 +98,13 @@ def require_useful(right: VotingRight, *, actor: Actor, now: datetime) -> None:
     if not policy.names_deputy(actor, right):
         raise NotAllowed
     lock(right.ballot)
-    phase = rules.phase(right.ballot, now=now)
     entitlement = lock_entitlement(right.ballot.id, right.organisation_id)
-    has_voted = entitlement is not None and entitlement.voted_at is not None
-    if phase not in {BallotState.SCHEDULED, BallotState.OPEN} or has_voted:
-        raise Refused(TOO_LATE)
+    voted_at = entitlement.voted_at if entitlement else None
+    if reason := why_too_late(right.ballot, voted_at, now=now):
+        raise Refused(reason)
+
+
+def why_too_late(ballot: Ballot, voted_at: datetime | None, *, now: datetime) -> Sentence | None:
+    """Say that an organisation needs no deputy any more, if so."""
+    is_over = rules.phase(ballot, now=now) not in {BallotState.SCHEDULED, BallotState.OPEN}
+    return TOO_LATE if is_over or voted_at else None

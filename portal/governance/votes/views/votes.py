@@ -51,14 +51,15 @@ def cast_vote(right: VotingRight, form: CastForm) -> ResponseReturnValue:
 @allows(policy.names_deputy, on=queries.right, form=DeputyForm)
 def name_deputy(right: VotingRight, form: DeputyForm) -> ResponseReturnValue:
     """Say who votes for an organisation this time."""
+    actor, now, ballot = current_actor(), request_time(), right.ballot
     if not form.accepted:
-        return form.page("governance/votes/deputy.html", right=right, ballot=right.ballot)
-    actor, now = current_actor(), request_time()
+        closed = deputies.why_too_late(ballot, right.voted_at, now=now)
+        return form.page("governance/votes/deputy.html", right=right, ballot=ballot, closed=closed)
     if form.colleague.data:
         deputy = deputies.name_colleague(right, form.colleague.data, actor=actor, now=now)
     else:
         deputy = deputies.name_outsider(right, form.address.data, actor=actor, now=now)
-    if right.ballot.secret:
+    if ballot.secret:
         told = _("Your deputy gets an e-mail, and votes for you in the meeting.")
     else:
         told = _(

@@ -183,7 +183,9 @@ def test_a_deputy_votes(browser, session, make, strime, ballot):
     assert ("Vote on “New statutes”" in desk, "Vote on “Fees”" in desk) == (True, False)
     browser.fill("governance.cast_vote", {"chosen": option(ballot, "against")}, **where)
     browser.sign_in(host)
-    browser.fill("governance.name_deputy", {"colleague": str(colleague.id)}, expect=409, **where)
+    page = browser.get("governance.name_deputy", **where).main
+    assert ("No deputy is needed" in page.text, page.form) == (True, None)
+    browser.send("governance.name_deputy", {"colleague": str(colleague.id)}, expect=409, **where)
 
 
 @pytest.mark.parametrize(("state", "letters"), [("active", 2), ("blocked", 1)])
