@@ -19,12 +19,11 @@ from portal.members.accounts.service.accounts import owner_as_actor
 from portal.members.organisations.service import affiliations
 from portal.members.privacy import data_exports, mails, policy
 from portal.members.privacy.audit_actions import PrivacyAction
-from portal.members.privacy.queries import requests
+from portal.members.privacy.queries import namesakes, requests
 from portal.members.privacy.service import check_anew, close, record
 from portal.members.privacy.workflow import PERSON
 from portal.models import (
     Actor,
-    Affiliation,
     AuditEvent,
     AuditRedaction,
     EmailAddress,
@@ -168,11 +167,9 @@ def empty_audit(whose: DataSubject, *, now: datetime) -> None:
     A line is noted once: perhaps it was, for another whom it names.
     """
     db.session.flush()
-    speaks = personal_data.mentioned_in(AuditEvent.note)(whose)
+    speaks = namesakes.mentioned_in_audit(whose)
     theirs = AuditEvent.actor_id == whose.id
-    about = (AuditEvent.subject_type == "person") & (AuditEvent.subject_id == whose.id)
-    roles = select(Affiliation.id).where(Affiliation.person_id == whose.id)  # by the name of then
-    about |= (AuditEvent.subject_type == "affiliation") & AuditEvent.subject_id.in_(roles)
+    about = namesakes.audit_lines_about([whose.id])  # perhaps by an earlier name
     noted = select(AuditRedaction.seq).where(AuditRedaction.seq == AuditEvent.seq)
     lines = select(AuditEvent.seq, literal(whose.id, Uuid()), literal(now, Moment())).where(
         or_(theirs, about, speaks), ~noted.exists()

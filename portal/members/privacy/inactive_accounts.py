@@ -11,6 +11,7 @@ from portal.extensions import db
 from portal.members.privacy import erasure, mails
 from portal.members.privacy.audit_actions import PrivacyAction
 from portal.members.privacy.queries import requests
+from portal.members.privacy.queries.namesakes import has_namesake
 from portal.models import (
     PORTAL,
     Affiliation,
@@ -136,12 +137,3 @@ def anonymise_people(keys: Sequence[UUID], *, now: datetime) -> None:
         goodbye, by_name = mails.inactivity_farewell(person), not has_namesake(person)
         erasure.wipe(person, goodbye=goodbye, by_name=by_name, actor=PORTAL, now=now)
         audit.record(PrivacyAction.DORMANT_CLEARED, person, actor=PORTAL, now=now)
-
-
-def has_namesake(person: Person) -> bool:
-    """Tell whether another account has their name: texts may be about that one."""
-    names = [each.name_key for each in (person, *requests.merged_accounts(person.id))]
-    others = select(Person.id).where(
-        Person.name_key.in_(names), Person.id != person.id, Person.merged_into_id.is_(None)
-    )
-    return db.session.scalar(others.limit(1)) is not None

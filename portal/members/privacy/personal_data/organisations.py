@@ -2,6 +2,7 @@
 
 from portal.core.wording import N_
 from portal.members.privacy.personal_data.reasons import ACCOUNTABLE, AGREEMENT, OF_ORGANISATION
+from portal.members.privacy.queries.namesakes import mentioned_in_contact_note
 from portal.models import (
     Affiliation,
     ContactNote,
@@ -185,7 +186,7 @@ ORGANISATIONS = (
         key="talks_with_them",
         label=N_("Talks with them that staff noted"),
         model=ContactNote,
-        belongs_to=mentioned_in(ContactNote.talked_with),
+        belongs_to=mentioned_in_contact_note(ContactNote.talked_with),
         on_erasure=Erasure.NAMELESS,
         reason=N_("The talk was with their organisation. The name goes."),
         cleared={"talked_with": ""},
@@ -194,7 +195,7 @@ ORGANISATIONS = (
         key="talks_about_them",
         label=N_("Notes of talks that speak of them"),
         model=ContactNote,
-        belongs_to=mentioned_in(ContactNote.text),
+        belongs_to=mentioned_in_contact_note(ContactNote.text),
         on_erasure=Erasure.NAMELESS,
         reason=N_("What was written goes; that there was a talk stays."),
         cleared={"text": ""},

@@ -11,7 +11,7 @@ from portal.members.accounts.policy import administrator, membership_staff
 from portal.members.blueprint import bp
 from portal.members.privacy import consents, erasure, policy, retention_runs, service
 from portal.members.privacy.forms import AnnounceForm, CountForm, EnterForm, EraseForm, StepForm
-from portal.members.privacy.queries import requests
+from portal.members.privacy.queries import namesakes, requests
 from portal.members.privacy.retention.rules import BY_KEY, RULES
 from portal.members.privacy.workflow import CLEARING, REQUEST
 from portal.models import Actor, PageRevision, PrivacyRequest, RetentionRun, RunState
@@ -113,6 +113,7 @@ def erase_person(row: PrivacyRequest, form: EraseForm) -> ResponseReturnValue:
         row=row,
         preview=erasure_preview(row),
         obstacle=erasure.reason_against_erasure(row.person, now=now),
+        has_namesake=namesakes.has_namesake(row.person),
     )
 
 
