@@ -62,6 +62,7 @@ def init_app(app: Flask) -> None:
         names_of_languages=language.NAMES,
         here="",
         csrf_token=unsent_forms.form_token,
+        texts_to_copy=unsent_forms.texts_to_copy,
     )
     app.context_processor(surroundings)
 

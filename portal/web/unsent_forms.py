@@ -13,7 +13,7 @@ from flask import current_app, request, session
 from flask_wtf.csrf import generate_csrf
 from itsdangerous import BadData, URLSafeTimedSerializer
 from sqlalchemy import Connection, delete, select
-from werkzeug.exceptions import ClientDisconnected
+from werkzeug.exceptions import ClientDisconnected, HTTPException
 from wtforms import Field, HiddenField, PasswordField, TextAreaField
 from wtforms.fields.core import UnboundField
 
@@ -83,6 +83,21 @@ def form_class() -> object:
     """Return the class of the form that stands at the address of this request, if there is one."""
     view = current_app.view_functions.get(request.endpoint or "")
     return getattr(view, "__form__", None)
+
+
+def texts_to_copy(form: SentForm | UnsentForm) -> list[str]:
+    """Return the texts of several words that somebody wrote: none from hidden fields."""
+    hidden = set(fields_of(form_class_at(form.path), HiddenField, EditedVersion))
+    return [text for name, text in form.texts if name not in hidden and " " in text.strip()]
+
+
+def form_class_at(path: str) -> object:
+    """Return the class of the form that is sent to an address, if there still is one."""
+    try:
+        endpoint, _values = current_app.url_map.bind("").match(path.partition("?")[0], "POST")
+    except HTTPException:
+        return None
+    return getattr(current_app.view_functions[endpoint], "__form__", None)
 
 
 def sent_form() -> SentForm:

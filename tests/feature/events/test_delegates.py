@@ -159,6 +159,7 @@ def test_the_ticket_is_changed_when_the_other_has_room(
     page = browser.fill("events.change_ticket", {"ticket_id": str(full.id)}, expect=409,
                         id=place.id)  # fmt: skip
     assert "You keep the ticket you have." in page.text
+    assert "Read or copy" not in page.text, "the prices in a hidden field are nobody's words"
     browser.fill("events.change_ticket", {"ticket_id": str(other.id)}, id=place.id)
     session.refresh(place)
     assert place.ticket_id == other.id

@@ -206,3 +206,14 @@ def test_what_was_written_stays_when_the_portal_says_no(
     answers = {"description": LONG}
     page = browser.fill("members.edit_organisation", answers, slug="kari", expect=status)
     is_back(follow(browser, page))
+
+
+def test_only_what_was_typed_is_offered_to_be_copied(browser, session, make, kari):
+    path = browser.address("events.register", slug=make.Event().slug, step="1")
+    texts = [["prices", "first:: second::"], ["note", "A quiet corner"]]
+    kept = {"person_id": kari.id, "files": False, "expires_at": clock.now() + timedelta(hours=1)}
+    session.add(UnsentForm(path=path, texts=texts, **kept))
+    session.add(UnsentForm(path="/no/such/form", texts=[["note", "Still mine"]], **kept))
+    browser.sign_in(kari)
+    shown = browser.get("members.unsent").select(".said")
+    assert {each.text for each in shown} == {"A quiet corner", "Still mine"}
