@@ -245,3 +245,22 @@ def test_a_form_whose_subject_is_gone_does_not_blame_the_address(browser, make):
     page = browser.send("events.edit_ticket", {"name_en": "Stand pass"}, id=gone, expect=404)
     assert "is not there any more, or it is not for you. Nothing was saved." in page.text
     assert "Check the address" not in page.text
+
+
+def test_a_graduate_returns_to_a_full_cohort_since_it_kept_its_place(browser, make):
+    cohort = make.Cohort(state=CohortState.RUNNING, capacity=1, held=1)
+    place = make.Participation(cohort=cohort, state=ParticipationState.ACTIVE)
+    browser.sign_in(make.staff("administrator"))
+    browser.send("programmes.move_participation", id=place.id, move="graduate")
+    browser.fill("programmes.readmit", {"reason": "Too early."}, id=place.id)
+    assert (place.state, cohort.held) == (ParticipationState.ACTIVE, 1)
+
+
+def test_a_cohort_that_is_full(browser, make, refusal):
+    cohort = make.Cohort(state=CohortState.RUNNING, capacity=1, held=1)
+    place = make.Participation(cohort=cohort, state=ParticipationState.ACTIVE)
+    browser.fill("programmes.end_participation", {"reason": "No reports."}, id=place.id)
+    browser.get("site.desk")  # shows the message
+    cohort.held = 1
+    assert "give it more places" in refusal("programmes.admit", id=cohort.id)
+    assert "give it more places" in refusal("programmes.readmit", id=place.id)

@@ -12,6 +12,10 @@ NOON = time(12)
 #: The states of a cohort that takes nobody any more.
 OVER = (CohortState.COMPLETED, CohortState.CANCELLED)
 COHORT_OVER = Sentence(N_("This cohort is over. It takes no more companies."))
+COHORT_FULL = Sentence(
+    N_("Every place in this cohort is held. Wait until one is free, or edit the cohort to give it"
+       " more places.")
+)  # fmt: skip
 
 
 def already_expired(offer: Offer, *, now: datetime) -> Sentence | None:
@@ -62,6 +66,11 @@ def all_promised(offers: int, free: int) -> Sentence | None:
            " a place here, there are too few for them."),
         values,
     )  # fmt: skip
+
+
+def no_free_place(cohort: Cohort) -> Sentence | None:
+    """Say that a cohort is over or full, if so: for the page of a form that takes a place."""
+    return cohort_over(cohort) or (COHORT_FULL if cohort.held >= cohort.capacity else None)
 
 
 def cohort_over(cohort: Cohort) -> Sentence | None:

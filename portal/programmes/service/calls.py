@@ -315,6 +315,13 @@ def publication_blockers(
     return [reason for reason in reasons if reason]
 
 
+def why_not_cancelled(call: Call) -> Sentence | None:
+    """Say that decisions about applications stand in the way of cancelling a call, if so."""
+    if queries.has_pending_decisions(call):
+        return UNPREPARED
+    return rules.already_promised(queries.states_of_applications(call))
+
+
 def cancel_call(
     call: Call,
     *,
@@ -326,10 +333,8 @@ def cancel_call(
     """Cancel a call: its applications end, and applicants and reviewers are told."""
     lock(call)  # nobody begins another meanwhile
     applications = queries.lock_applications_to_call_off(call)
-    if queries.has_pending_decisions(call):
-        raise Refused(UNPREPARED)
-    if promised := rules.already_promised(queries.states_of_applications(call)):
-        raise Refused(promised)
+    if refusal := why_not_cancelled(call):
+        raise Refused(refusal)
     reviewers = reviewers_who_owe(call.id)
     step = CALL.make("cancel", call, actor=actor, now=now)
     mail.queue_to_notified(*map(review_letters.call_cancelled, reviewers))

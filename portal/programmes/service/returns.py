@@ -23,7 +23,8 @@ from portal.programmes.queries import cohort_endings as queries
 from portal.programmes.queries.applications import live_application
 from portal.programmes.queries.cohorts import lock_waiting_applications
 from portal.programmes.queries.organisations import lock_organisation
-from portal.programmes.rules.offers import COHORT_OVER, OVER
+from portal.programmes.rules.cohorts import LEFT
+from portal.programmes.rules.offers import COHORT_OVER, OVER, no_free_place
 from portal.programmes.service import mentorings, milestones, support
 from portal.programmes.service.cohort_endings import reinstate_milestone, reinstate_participation
 from portal.programmes.service.cohort_sessions import calendars_follow
@@ -41,6 +42,11 @@ def why_not_readmitted(participation: Participation) -> Sentence | None:
     if participation.cohort.state in OVER:
         return COHORT_OVER
     return MERGED if participation.organisation.merged_into_id else None
+
+
+def lacks_place(participation: Participation) -> Sentence | None:
+    """Say that no place is free for a company that left early, if so. Others have kept theirs."""
+    return no_free_place(participation.cohort) if participation.state in LEFT else None
 
 
 def readmit(

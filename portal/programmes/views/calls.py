@@ -213,10 +213,10 @@ def unpublish_call(call: Call) -> ResponseReturnValue:
 @allows(policy.runs, on=queries.call, form=CancelCallForm)
 def cancel_call(call: Call, form: CancelCallForm) -> ResponseReturnValue:
     """Cancel a call, with a reason that applicants read."""
-    if not form.accepted:
-        closed = CALL.why_closed("cancel", call, actor=current_actor())
-        return form.page("programmes/calls/cancel.html", call=call, closed=closed)
     actor, now = current_actor(), request_time()
+    if not form.accepted:
+        closed = CALL.why_closed("cancel", call, actor=actor) or service.why_not_cancelled(call)
+        return form.page("programmes/calls/cancel.html", call=call, closed=closed)
     unreached = queries.open_applicants_without_reader(call, actor=actor, now=now)
     reason, by_language = form.reason.data or "", form.reason_by_language()
     service.cancel_call(call, reason=reason, by_language=by_language, actor=actor, now=now)

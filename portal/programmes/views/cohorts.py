@@ -42,7 +42,7 @@ from portal.programmes.rules.cohorts import (
     not_in_cohort,
     without_days,
 )
-from portal.programmes.rules.offers import OVER, cohort_over
+from portal.programmes.rules.offers import OVER, no_free_place
 from portal.programmes.rules.register_figures import closure_figure
 from portal.programmes.service import cohort_days, returns
 from portal.programmes.service import cohorts as service
@@ -102,7 +102,7 @@ def followed_companies(
 def admit(cohort: Cohort, form: AdmitForm) -> ResponseReturnValue:
     """Take a company into a cohort without an application."""
     if not form.accepted:
-        page, closed = "programmes/cohorts/admit.html", cohort_over(cohort)
+        page, closed = "programmes/cohorts/admit.html", no_free_place(cohort)
         return form.page(page, cohort=cohort, closed=closed, is_told=not is_for_the_record(cohort))
     company = organisation(form.found_id)
     participation = service.admit(
@@ -290,7 +290,7 @@ def readmit(participation: Participation, form: ReadmitForm) -> ResponseReturnVa
     """Take a company back that left its cohort."""
     if not form.accepted:
         page, has_aid = "programmes/cohorts/readmit.html", bool(entries_about(participation))
-        closed = returns.why_not_readmitted(participation)
+        closed = returns.why_not_readmitted(participation) or returns.lacks_place(participation)
         return form.page(page, participation=participation, closed=closed, has_aid=has_aid)
     comes_back = "declared" in form
     returns.readmit(

@@ -111,6 +111,11 @@ def promote(application: Application, form: PromoteForm) -> ResponseReturnValue:
         service.promote(application, reason=reason, actor=current_actor(), now=request_time())
         flash_applicant_told(application, _("The place is offered, and the applicant is told."))
         return redirect(url_for(".cohort", id=application.call.cohort_id))
+    return promotion_page(application, form)
+
+
+def promotion_page(application: Application, form: PromoteForm) -> ResponseReturnValue:
+    """Show whose turn it is, and what speaks against the offer."""
     cohort = application.call.cohort
     return form.page(
         "programmes/offers/promote.html",
@@ -119,6 +124,7 @@ def promote(application: Application, form: PromoteForm) -> ResponseReturnValue:
         shows_next=form.next and not form.is_next and may_see(form.next.id, actor=current_actor()),
         earlier=earlier_place(application),
         has_offer=service.why_no_second_offer(application),
+        no_place=rules.no_free_place(cohort),
         promised=rules.all_promised(
             queries.promised_places(cohort.id), cohort.capacity - cohort.held
         ),

@@ -18,6 +18,7 @@ from portal.programmes.queries import cohorts as queries
 from portal.programmes.queries import programmes as programme_queries
 from portal.programmes.queries import support as support_queries
 from portal.programmes.queries.support import PlaceUse, UnusedAid
+from portal.programmes.rules.cohorts import without_signature
 from portal.programmes.rules.support import support_lines
 from portal.programmes.service import programmes as programme_service
 from portal.programmes.service import support as service
@@ -103,7 +104,8 @@ def grant_months(desk: PlaceUse, form: MoreMonthsForm) -> ResponseReturnValue:
 def grant_more(use: PlaceUse, form: MoreHoursForm) -> ResponseReturnValue:
     """Ask how many hours or months to grant beyond those of a place, and grant them."""
     if not form.accepted:
-        return form.page("programmes/support/more.html", use=use)
+        unsigned = without_signature(use.participation, now=request_time())
+        return form.page("programmes/support/more.html", use=use, unsigned=unsigned)
     actor, now = current_actor(), request_time()
     service.grant_more(use, form.number.data, key=form.key.data, actor=actor, now=now)
     flash_written_to(use.participation.organisation_id, _("Granted, and the company is told."))

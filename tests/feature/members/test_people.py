@@ -260,7 +260,10 @@ def test_the_last_administrator_stays_until_there_is_another(browser, session, m
     row = session.scalar(select(Affiliation).where(Affiliation.person_id == boss.id))
     where = {"slug": firm.slug, "id": row.id}
     browser.sign_in(boss)
-    page = browser.fill("members.end_affiliation", expect=409, **where)
+    opened = browser.get("members.end_affiliation", **where).main
+    assert "last administrator" in opened.text
+    assert not opened.form
+    page = browser.send("members.end_affiliation", expect=409, **where)
     assert "last administrator" in page.text
     browser.fill("members.change_role", {"role": "member"}, expect=409, **where)
     make.colleague(firm)

@@ -239,7 +239,7 @@ def test_nobody_is_taken_back_without_a_place_or_into_a_cohort_that_is_over(
     browser.sign_in(manager)
     browser.fill("programmes.end_participation", {"reason": "No reports."}, id=place.id)
     cohort.held = cohort.capacity
-    page = browser.fill("programmes.readmit", {"reason": "A mistake."}, id=place.id, expect=409)
+    page = browser.send("programmes.readmit", {"reason": "A mistake."}, id=place.id, expect=409)
     assert "Every place in this cohort is held." in page.text
     cohort.held, cohort.state = 0, CohortState.COMPLETED
     assert "Take it back" not in browser.get("programmes.participation", id=place.id).text
@@ -439,7 +439,7 @@ def test_nobody_is_taken_into_a_full_cohort(browser, session, make, cohort, mana
     make.Organisation(display_name="Ravn Interactive")
     browser.sign_in(manager)
     answers = {"organisation": "Ravn Interactive", "reason": "Late."}
-    page = browser.fill("programmes.admit", answers, id=cohort.id, expect=409)
+    page = browser.send("programmes.admit", answers, id=cohort.id, expect=409)
     assert "Every place in this cohort is held." in page.text
     assert session.scalars(select(Participation)).all() == []
 

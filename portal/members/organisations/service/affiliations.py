@@ -202,12 +202,18 @@ def revoke_unused_invitations(row: Affiliation, *, actor: Actor, now: datetime) 
 
 
 def guard_last(row: Affiliation, *, actor: Actor) -> None:
-    """Refuse to leave an organisation without an administrator; staff may, to clear up.
+    """Refuse to leave an organisation without an administrator.
 
     The organisation's row is locked, so that the last two cannot leave at once.
     """
+    if refusal := why_needed(row, actor=actor):
+        raise Refused(refusal)
+
+
+def why_needed(row: Affiliation, *, actor: Actor) -> Sentence | None:
+    """Say that this is the last administrator, if so. Staff may end even that role, to clear up."""
     if row.role is not AffiliationRole.ADMINISTRATOR or accounts_policy.membership_staff(actor):
-        return
+        return None
     others = (
         select(func.count())
         .select_from(Affiliation)
@@ -220,8 +226,7 @@ def guard_last(row: Affiliation, *, actor: Actor) -> None:
             Person.state == PersonState.ACTIVE,
         )
     )
-    if not db.session.scalar(others):
-        raise Refused(LAST)
+    return None if db.session.scalar(others) else LAST
 
 
 def affiliate(

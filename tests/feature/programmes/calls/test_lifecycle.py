@@ -130,7 +130,10 @@ def test_a_call_whose_decisions_are_known_is_not_cancelled(browser, make, draft,
     browser.fill("programmes.publish_call", id=draft.id)
     rank = 1 if state == "waitlisted" else None
     make.Application(call=draft, sent=True, state=state, waiting_rank=rank)
-    page = browser.fill("programmes.cancel_call", {"reason": "No."}, id=draft.id, expect=409)
+    opened = browser.get("programmes.cancel_call", id=draft.id).main
+    assert "Settle that first" in opened.text
+    assert not opened.form
+    page = browser.send("programmes.cancel_call", {"reason": "No."}, id=draft.id, expect=409)
     assert "Settle that first" in page.text
     assert draft.state == "published"
 
@@ -138,7 +141,10 @@ def test_a_call_whose_decisions_are_known_is_not_cancelled(browser, make, draft,
 def test_a_call_with_a_prepared_decision_is_not_cancelled(browser, make, draft):
     browser.fill("programmes.publish_call", id=draft.id)
     make.ApplicationDecision(application=make.Application(call=draft, reviewed=True))
-    page = browser.fill("programmes.cancel_call", {"reason": "No."}, id=draft.id, expect=409)
+    opened = browser.get("programmes.cancel_call", id=draft.id).main
+    assert "Decisions are prepared" in opened.text
+    assert not opened.form
+    page = browser.send("programmes.cancel_call", {"reason": "No."}, id=draft.id, expect=409)
     assert "Decisions are prepared for this call." in page.text
 
 

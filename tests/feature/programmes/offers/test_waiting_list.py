@@ -74,7 +74,10 @@ def test_nobody_is_promoted_into_a_full_cohort(browser, session, make, call, agr
     call.cohort.held = 3
     first = waiting(make, call, "Aurora", 1)
     browser.sign_in(team)
-    page = browser.fill("programmes.promote", id=first.id, expect=409)
+    opened = browser.get("programmes.promote", id=first.id).main
+    assert "give it more places" in opened.text
+    assert not opened.form
+    page = browser.send("programmes.promote", id=first.id, expect=409)
     assert "Every place in this cohort is held." in page.text
     assert (first.state, first.waiting_rank) == (ApplicationState.WAITLISTED, 1)
     assert mails(session) == []
