@@ -325,9 +325,10 @@ def test_a_disputed_hour_is_not_used_until_it_is_settled(browser, session, make,
 def test_no_more_hours_are_granted_before_the_agreement_is_signed(browser, place):
     place.signed_at = None
     hours = {"number": "2", "declared": "y"}
-    opened = browser.get("programmes.grant_hours", id=place.id).main
-    assert "signs the agreement first" in opened.text
-    assert not opened.form
+    for endpoint in ("programmes.grant_hours", "programmes.grant_months"):
+        opened = browser.get(endpoint, id=place.id).main
+        assert "signs the agreement first" in opened.text
+        assert not opened.form
     page = browser.send("programmes.grant_hours", hours, id=place.id, expect=409)
     assert "signs the agreement first" in page.text
 
