@@ -79,9 +79,9 @@ def fields_of(form: object, *kinds: type[Field]) -> Iterable[str]:
             yield name
 
 
-def form_class() -> object:
-    """Return the class of the form that stands at the address of this request, if there is one."""
-    view = current_app.view_functions.get(request.endpoint or "")
+def form_class(endpoint: str | None = None) -> object:
+    """Return the class of an endpoint's form, by default this request's, if there is one."""
+    view = current_app.view_functions.get(endpoint or request.endpoint or "")
     return getattr(view, "__form__", None)
 
 
@@ -97,7 +97,7 @@ def form_class_at(path: str) -> object:
         endpoint, _values = current_app.url_map.bind("").match(path.partition("?")[0], "POST")
     except HTTPException:
         return None
-    return getattr(current_app.view_functions[endpoint], "__form__", None)
+    return form_class(endpoint)
 
 
 def sent_form() -> SentForm:

@@ -44,7 +44,7 @@ def why_not_readmitted(participation: Participation) -> Sentence | None:
     return MERGED if participation.organisation.merged_into_id else None
 
 
-def lacks_place(participation: Participation) -> Sentence | None:
+def why_no_place(participation: Participation) -> Sentence | None:
     """Say that no place is free for a company that left early, if so. Others have kept theirs."""
     return no_free_place(participation.cohort) if participation.state in LEFT else None
 

@@ -290,7 +290,7 @@ def readmit(participation: Participation, form: ReadmitForm) -> ResponseReturnVa
     """Take a company back that left its cohort."""
     if not form.accepted:
         page, has_aid = "programmes/cohorts/readmit.html", bool(entries_about(participation))
-        closed = returns.why_not_readmitted(participation) or returns.lacks_place(participation)
+        closed = returns.why_not_readmitted(participation) or returns.why_no_place(participation)
         return form.page(page, participation=participation, closed=closed, has_aid=has_aid)
     comes_back = "declared" in form
     returns.readmit(

@@ -206,11 +206,11 @@ def guard_last(row: Affiliation, *, actor: Actor) -> None:
 
     The organisation's row is locked, so that the last two cannot leave at once.
     """
-    if refusal := why_needed(row, actor=actor):
+    if refusal := why_must_stay(row, actor=actor):
         raise Refused(refusal)
 
 
-def why_needed(row: Affiliation, *, actor: Actor) -> Sentence | None:
+def why_must_stay(row: Affiliation, *, actor: Actor) -> Sentence | None:
     """Say that this is the last administrator, if so. Staff may end even that role, to clear up."""
     if row.role is not AffiliationRole.ADMINISTRATOR or accounts_policy.membership_staff(actor):
         return None

@@ -143,9 +143,8 @@ def end_affiliation(affiliation: Affiliation, form: Form) -> ResponseReturnValue
     """End what somebody is in an organisation."""
     actor = current_actor()
     if not form.accepted:
-        closed = affiliations.why_ended(affiliation) or affiliations.why_needed(
-            affiliation, actor=actor
-        )
+        ended = affiliations.why_ended(affiliation)
+        closed = ended or affiliations.why_must_stay(affiliation, actor=actor)
         return form.page("members/end_affiliation.html", affiliation=affiliation, closed=closed)
     affiliations.end_affiliation(affiliation, actor=actor, now=request_time())
     flash(_("The role has ended."))
