@@ -63,7 +63,7 @@ def refuse_cloned_passkey(proof: factor_proofs.FactorProof) -> ResponseReturnVal
     row = factors.passkey_by_key(proof.id)
     passkeys.report_clone(row, now=request_time())
     flash(_("We refused this passkey, because there may be a copy of it. We have written to its"
-            " owner. Sign in in another way."), "error")  # fmt: skip
+            " owner. Use another way to sign in."), "error")  # fmt: skip
     return redirect(url_with_next(".sign_in"))
 
 

@@ -35,6 +35,7 @@ NO_MEMBER = Sentence(N_("The organisation was no member on that day, or was susp
 NOT_YET = Sentence(N_("This day has not come yet."))
 TAKEN_BACK = Sentence(N_("This line was taken back already."))
 NO_USE = Sentence(N_("This line takes another back. Note the use again instead."))
+USED_UP = Sentence(N_("It is used up. If you give more all the same, say that it is goodwill."))
 TOO_MUCH = N_(
     "Only %(left)s of it is left. If you give more all the same, say that it is goodwill."
 )
@@ -124,7 +125,7 @@ def use_benefit(
         benefit.quantity, benefits.used_quantity(membership, benefit, day=use.used_on)
     )
     if use.quantity > remaining and not use.goodwill:
-        raise Mistake("quantity", Sentence(TOO_MUCH, {"left": remaining}))
+        raise Mistake("quantity", Sentence(TOO_MUCH, {"left": remaining}) if remaining else USED_UP)
     return write_use(membership, benefit, use, key=key, actor=actor, now=now)
 
 

@@ -57,9 +57,11 @@ def test_what_is_used_is_counted_and_never_more_than_there_is(
     row, tickets = member(YEAR), make.Benefit(tier=silver, quantity=2)
     where = {"slug": row.organisation.slug}
     browser.sign_in(make.staff("membership"))
+    page = browser.fill("members.use_benefit", {"quantity": "3"}, expect=422, **where)
+    assert "Only 2 of it is left" in page.select_one("#quantity-error").text
     browser.fill("members.use_benefit", {"quantity": "2", "reference": "Summit"}, **where)
     page = browser.fill("members.use_benefit", {"quantity": "1"}, expect=422, **where)
-    assert "Only 0 of it is left" in page.select_one("#quantity-error").text
+    assert "It is used up." in page.select_one("#quantity-error").text
     browser.fill("members.use_benefit", {"quantity": "1", "goodwill": "y"}, **where)
     assert "0 of 2 tickets left" in browser.get("members.membership", **where).main.text
     browser.press("members.use_benefit", "Take back", **where)  # the latest: goodwill
