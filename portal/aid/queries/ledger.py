@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date, datetime
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import (
@@ -142,7 +141,7 @@ def undertaking_of(
 def make_room(
     organisation_id: UUID,
     scheme: AidScheme,
-    sums: Sequence[Any],
+    sums: Sequence[ResultRow],
     *,
     undertaking: Undertaking,
     partings: Collection[date],
@@ -164,7 +163,7 @@ def make_room(
     )
 
 
-def open_offers(sums: Sequence[Any], scheme: AidScheme) -> dict[UUID, int]:
+def open_offers(sums: Sequence[ResultRow], scheme: AidScheme) -> dict[UUID, int]:
     """Return what open offers on a legal basis hold, by organisation."""
     offers: dict[UUID, int] = {}
     for row in sums:

@@ -1,10 +1,9 @@
 """Pages for readers: the news, by tag and by member, and a story's own page."""
 
-from typing import Any
-
 from flask import redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 
+from portal.models.base import ResultRow
 from portal.news import policy
 from portal.news.presentation.structured_data import as_schema
 from portal.news.queries import stories as queries
@@ -57,7 +56,7 @@ def member(subject: Subject) -> ResponseReturnValue:
 
 @bp.get("/<slug>")
 @sees(on=queries.story, public=True)
-def story(story: Any) -> ResponseReturnValue:
+def story(story: ResultRow | Teaser | MovedStory) -> ResponseReturnValue:
     """Show a story, or its teaser to others than its audience; redirect from former slugs."""
     if isinstance(story, MovedStory):
         return redirect(url_for(".story", slug=story.slug), code=301)

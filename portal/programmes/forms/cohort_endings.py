@@ -1,7 +1,7 @@
 """What is asked before a cohort ends, and before it comes back."""
 
 from collections.abc import Collection
-from typing import Any, ClassVar, Self
+from typing import ClassVar, Self
 from uuid import UUID
 
 from flask_babel import gettext
@@ -12,6 +12,7 @@ from wtforms.validators import DataRequired, InputRequired
 
 from portal.aid.forms import ASK_FIRST
 from portal.models import Cohort, ParticipationState
+from portal.models.base import ResultRow
 from portal.programmes.queries.cohort_endings import CohortEnding, settled_with
 from portal.programmes.queries.support import still_taken_back
 from portal.programmes.service.cohort_endings import ClosingPlan
@@ -102,7 +103,7 @@ class EndCohortForm(ReasonInBothLanguages):
         )
 
 
-def outcome_field(company: Any, *, move: str) -> RadioField:
+def outcome_field(company: ResultRow, *, move: str) -> RadioField:
     """Ask what becomes of a company.
 
     One whose milestone nobody has read cannot graduate, and one that never began has left. That it
@@ -123,7 +124,7 @@ def outcome_field(company: Any, *, move: str) -> RadioField:
     )
 
 
-def figures_field(company: Any) -> RadioField:
+def figures_field(company: ResultRow) -> RadioField:
     """Ask what becomes of the figures that a company owes."""
     return RadioField(
         gettext("Figures that %(company)s owes", company=company.display_name),

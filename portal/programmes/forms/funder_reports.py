@@ -1,7 +1,7 @@
 """What is asked for a report to a funder, and for a budget."""
 
 from datetime import date
-from typing import Any, Self
+from typing import Self
 
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField
@@ -82,7 +82,7 @@ class BudgetLineForm(Edited, BudgetForm):
     """A line of the budget as it is put right."""
 
     @classmethod
-    def about(cls, line: Any) -> Self:
+    def about(cls, line: BudgetLine) -> Self:
         """Fill in what is kept."""
         form = cls(obj=line)
         if form.edited_version.data is None:

@@ -1,7 +1,7 @@
 """What staff fill in to ask people to read in a stage."""
 
 from collections.abc import Mapping, Sequence
-from typing import Any, Self
+from typing import Self
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
@@ -10,6 +10,7 @@ from wtforms.validators import ValidationError
 
 from portal.core.addresses import email_address, name_beside, split_people
 from portal.models import CallStage
+from portal.models.base import ResultRow
 from portal.platform import cluster
 from portal.platform.newcomers import InvitedPerson
 from portal.programmes.forms.decisions import TEXT
@@ -39,7 +40,7 @@ class AskReviewersForm(Form):
         validators=[TEXT],
     )  # fmt: skip
     language = InvitationFields.language
-    former_reviewers: Sequence[Any] = ()
+    former_reviewers: Sequence[ResultRow] = ()
 
     @classmethod
     def about(cls, stage: CallStage) -> Self:

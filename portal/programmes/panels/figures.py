@@ -1,7 +1,6 @@
 """What desks say of figures: to companies that are asked, and to staff who read the answers."""
 
 from datetime import date, datetime, time
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from portal.core.wording import N_, Bilingual, Sentence
@@ -36,7 +35,7 @@ def answers_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def request_line(row: Any, *, actor: Actor, now: datetime) -> Line:
+def request_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about figures that a company is asked for."""
     values = {"company": row.display_name, "day": row.as_of}
     return Line(

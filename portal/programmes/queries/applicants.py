@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
 from sqlalchemy import and_, or_, select, true
 
@@ -19,6 +18,7 @@ from portal.models import (
     Person,
     PersonState,
 )
+from portal.models.base import ResultRow
 from portal.platform.organisations import BINDING, select_affiliated
 
 MOST_CONTACTS, MOST_EARLIER = 10, 5
@@ -29,8 +29,8 @@ class Applicant:
     """An organisation as staff need to know it while they read its application."""
 
     record: CompanyRecord | None
-    contacts: Sequence[Any]
-    earlier: Sequence[Any]
+    contacts: Sequence[ResultRow]
+    earlier: Sequence[ResultRow]
 
 
 def applicant_of(application: Application, *, actor: Actor, now: datetime) -> Applicant:

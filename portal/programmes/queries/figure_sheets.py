@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import or_, select
@@ -136,7 +135,9 @@ def closed_later(request: FigureRequest, record: CompanyRecord | None) -> bool:
     return bool(deleted_on and deleted_on > request.as_of) or has_later_request(request)
 
 
-def find_since(request: Any, figure: Figure, before: Any) -> date | None:
+def find_since(
+    request: FigureRequest | ReportedValue, figure: Figure, before: ReportedValue | None
+) -> date | None:
     """Return from when on a figure counts that adds up, so that nothing counts twice.
 
     Who told nothing before tells it from the first day in the cohort.
@@ -165,7 +166,7 @@ def find_elsewhere(
 
 
 def last_before(
-    request: Any, figure: Figure, history: Sequence[ReportedValue]
+    request: FigureRequest | ReportedValue, figure: Figure, history: Sequence[ReportedValue]
 ) -> ReportedValue | None:
     """Return the last value of a figure before a request.
 

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Any, NamedTuple
+from typing import NamedTuple
 from uuid import UUID
 
 from sqlalchemy import case, exists, func, select
@@ -185,7 +185,9 @@ def requests_at(scope: Scope, time: Time, *, actor: Actor) -> Sequence[ResultRow
     return sorted(newest.values(), key=lambda row: (row.state not in UNANSWERED, row.name_key))
 
 
-def totals(requests: Sequence[Any], figures: Sequence[Figure]) -> Sequence[tuple[Figure, Totals]]:
+def totals(
+    requests: Sequence[ResultRow], figures: Sequence[Figure]
+) -> Sequence[tuple[Figure, Totals]]:
     """Return the sum and the median of each figure that some requests ask for."""
     statement = (
         select(Figure.key, valid_hundredths(FigureRequest), FigureRequest.fate)

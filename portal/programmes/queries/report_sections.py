@@ -427,7 +427,7 @@ def was_first_due_in(period: Period) -> ColumnElement[bool]:
     )
 
 
-def outcome_of(request: Any) -> Word:
+def outcome_of(request: ResultRow) -> Word:
     """Return what came of a request for figures: its state, unless the company's fate says more."""
     is_gone = request.state is FigureRequestState.WAIVED and request.fate in GONE
     is_lost = request.fate is CompanyFate.UNREACHABLE

@@ -1,7 +1,6 @@
 """The figures of a whole cohort or programme: on a page, and as a file."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any
 from uuid import UUID
 
 from flask import flash, redirect, render_template, request, url_for
@@ -118,7 +117,7 @@ def portfolio_file(scope: Scope) -> ResponseReturnValue:
 
 
 def file_rows(
-    requests: Sequence[Any],
+    requests: Sequence[ResultRow],
     figures: Sequence[Figure],
     values: Mapping[tuple[UUID, str], queries.Value],
 ) -> Iterator[Sequence[object]]:

@@ -1,7 +1,6 @@
 """Questions that several forms about meetings ask."""
 
 from collections.abc import Iterable, Sequence
-from typing import Any
 from uuid import UUID
 
 from flask_babel import LazyString
@@ -10,7 +9,8 @@ from wtforms import SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, Optional
 
-from portal.models import Body, BodyKind, GovernanceAudience, Resolution
+from portal.models import Body, BodyKind, GovernanceAudience, Person, Resolution
+from portal.models.base import ResultRow
 from portal.platform.language import localized_text
 from portal.web.forms.fields import DayField, MarkedText, MaxLength, Prose, Trimmed, Validator
 from portal.web.forms.words import WordField, choices
@@ -93,7 +93,7 @@ def resolution_choices(
     ]
 
 
-def people_choices(people: Sequence[Any]) -> list[SelectChoice]:
+def people_choices(people: Sequence[Person | ResultRow]) -> list[SelectChoice]:
     """Return people as choices, after nobody."""
     return [SelectChoice("", _("Nobody has to do anything"))] + [
         SelectChoice(person.id, person.name) for person in people

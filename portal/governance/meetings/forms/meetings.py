@@ -117,7 +117,7 @@ class EditMeetingForm(Edited, MeetingFields, NoticeField, CalledField):
     """The same about a meeting that there is; how it was called, where the portal did not."""
 
     @classmethod
-    def about(cls, *subjects: Any) -> Self:
+    def about(cls, *subjects: BodyMeeting) -> Self:
         """Fill in the stored values."""
         form: Self = super().about(*subjects)
         call_note = subjects[0].called_elsewhere

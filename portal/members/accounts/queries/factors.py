@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Row, func, select
@@ -22,6 +21,7 @@ from portal.models import (
     Person,
     RecoveryCode,
 )
+from portal.models.base import ResultRow
 from portal.platform.paging import Order, PageOfRows, page
 
 
@@ -29,7 +29,7 @@ from portal.platform.paging import Order, PageOfRows, page
 class Factors:
     """The second factors that somebody has, without their secrets."""
 
-    passkeys: Sequence[Any]
+    passkeys: Sequence[ResultRow]
     app: Row[UUID, datetime | None] | None
     codes: int
     untried: int
