@@ -21,7 +21,7 @@ from portal.models import (
 )
 from portal.programmes.presentation.figures import write_figure, write_month
 from portal.programmes.queries.figure_requests import UNANSWERED, own_token
-from portal.programmes.queries.portfolio_scope import is_second_place
+from portal.programmes.queries.portfolio_scope import is_second_place, valid_or_null
 from portal.programmes.rules.portfolio import find_middle_half
 
 #: So many points of a curve are shown: the first, and the newest.
@@ -30,7 +30,7 @@ REPORTED = (FigureRequestState.ANSWERED, FigureRequestState.ACCEPTED)
 #: Amounts from here on are drawn in thousands, in hundredths.
 THOUSANDS = 1_000_000
 #: A request with one of its values; one without values has a row, too.
-OwnRow = Row[FigureRequest, FigureValue | None, Figure | None]
+OwnRow = Row[FigureRequest, FigureValue | None, Figure | None, int | None]
 
 
 @dataclass(frozen=True)
@@ -75,7 +75,7 @@ def own_figures(place: Participation | Application, *, actor: Actor | None) -> O
     last = {(row.FigureValue.figure_id, row.FigureRequest.id): row for row in answers if row.Figure}
     by_figure = defaultdict(list)
     for row in last.values():
-        if row.FigureValue.hundredths is not None:
+        if row.valid is not None:
             by_figure[row.Figure].append(row)
     waits = [row.FigureRequest for row in rows if row.FigureRequest.state in UNANSWERED]
     curves = [
@@ -96,7 +96,7 @@ def own_rows(place: Participation | Application) -> Sequence[OwnRow]:
         else FigureRequest.application_id
     )
     statement = (
-        select(FigureRequest, FigureValue, Figure)
+        select(FigureRequest, FigureValue, Figure, valid_or_null(FigureRequest).label("valid"))
         .outerjoin(FigureRequest.values)
         .outerjoin(FigureValue.figure)
         .where(key == place.id)

@@ -249,17 +249,25 @@ def was_reached_since(organisation_id: UUID, day: date) -> bool:
     return bool(db.session.scalar(select(later)))
 
 
+def predates_merge() -> ColumnElement[bool]:
+    """Return what is true of an answer that may be about a company which was merged in since.
+
+    What staff enter goes by when the request was made: they also correct old answers.
+    """
+    is_entered = FigureRequest.accepted_at == FigureRequest.answered_at
+    was_asked_before = MergeRecord.answered_at > FigureRequest.created_at
+    return exists().where(
+        MergeRecord.kept_organisation_id == FigureRequest.organisation_id,
+        MergeRecord.state == MergeState.DONE,
+        (MergeRecord.answered_at >= FigureRequest.answered_at) | (is_entered & was_asked_before),
+    )
+
+
 def end_reported_elsewhere(place: Participation | Application) -> CompanyFate | None:
     """Return that a company closed or was sold, if its last answer since it joined says so.
 
-    An answer from before a merge may be that of the company that it bought. What staff enter
-    afterwards about an earlier day takes nothing back.
+    What staff enter afterwards about an earlier day takes nothing back.
     """
-    merged_since = exists().where(
-        MergeRecord.kept_organisation_id == place.organisation_id,
-        MergeRecord.state == MergeState.DONE,
-        MergeRecord.answered_at >= FigureRequest.answered_at,
-    )
     came_on = place.joined_on if isinstance(place, Participation) else today(now=place.created_at)
     is_own_word = LaterRequest.accepted_at.is_distinct_from(LaterRequest.answered_at)
     taken_back = exists().where(
@@ -273,7 +281,7 @@ def end_reported_elsewhere(place: Participation | Application) -> CompanyFate | 
         FigureRequest.answered_at.is_not(None),
         FigureRequest.fate.in_(times.OVER),
     )
-    holding = ends.where(~merged_since, ~taken_back)
+    holding = ends.where(~predates_merge(), ~taken_back)
     return db.session.scalar(holding.order_by(FigureRequest.answered_at.desc()).limit(1))
 
 

@@ -7,6 +7,7 @@ from uuid import UUID
 
 from sqlalchemy import or_, select
 
+from portal.core.errors import present
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -15,15 +16,18 @@ from portal.models import (
     Figure,
     FigureMoment,
     FigureRequest,
-    FigureRequestState,
     FigureTotal,
     FigureValue,
     Participation,
     ResultRow,
 )
 from portal.models.programmes.cohorts import first_day_in_cohort
-from portal.programmes.queries.figure_requests import figure_request, request_by_link
-from portal.programmes.queries.portfolio_scope import is_second_place
+from portal.programmes.queries.figure_requests import figure_request, is_of, request_by_link
+from portal.programmes.queries.portfolio_scope import (
+    is_second_place,
+    valid_hundredths,
+    valid_or_null,
+)
 from portal.programmes.queries.register_figures import record_to_use, register_figures
 from portal.programmes.queries.register_lookups import has_later_request
 from portal.programmes.rules.figure_times import ANSWER_WITHIN, is_same_time
@@ -158,7 +162,6 @@ def find_elsewhere(
         for row in history
         if row.figure_id == figure.id
         and row.participation_id not in {None, request.participation_id}
-        and row.state is not FigureRequestState.RETURNED
         and is_same_time(row.as_of, request.as_of)
         and is_same_time(find_since(row, figure, last_before(row, figure, history)), since)
     ]
@@ -183,10 +186,10 @@ def reported_values(request: FigureRequest) -> Sequence[ReportedValue]:
     """Return what a company told until about the day of a request, in order of time."""
     rows = (
         select(
-            FigureValue.figure_id, FigureValue.hundredths, FigureRequest.id, FigureRequest.as_of,
+            FigureValue.figure_id, valid_or_null(FigureRequest).label("hundredths"),
+            FigureRequest.id, FigureRequest.as_of,
             FigureRequest.moment, FigureRequest.participation_id, FigureRequest.application_id,
-            FigureRequest.state, Cohort.name_en, Cohort.name_nb,
-            first_day_in_cohort().label("first_on"),
+            Cohort.name_en, Cohort.name_nb, first_day_in_cohort().label("first_on"),
         )
         .join(FigureValue.request)
         .outerjoin(FigureRequest.participation)
@@ -201,3 +204,16 @@ def reported_values(request: FigureRequest) -> Sequence[ReportedValue]:
     )  # fmt: skip
     last = {(row.id, row.figure_id): row for row in db.session.execute(rows.limit(5000))}
     return [row for row in last.values() if row.hundredths is not None]
+
+
+def next_amount(request: FigureRequest, figure_id: UUID) -> ResultRow | None:
+    """Return `as_of` and `hundredths` of the next answer for a figure after a request."""
+    hundredths = valid_hundredths(FigureRequest)
+    later = (
+        select(FigureRequest.as_of, hundredths.label("hundredths"))
+        .join(Figure, Figure.id == figure_id)
+        .where(is_of(request.participation or present(request.application)))
+        .where(FigureRequest.as_of > request.as_of, hundredths.is_not(None))
+        .order_by(FigureRequest.as_of)
+    )
+    return db.session.execute(later.limit(1)).first()

@@ -217,15 +217,16 @@ def select_first_and_last(
 ) -> CTE:
     """Select, for each company and figure, the first request for it and the last that is due.
 
-    That a company closed is its last answer, whatever was asked then. What a participant tells at
-    its end or afterwards is no start to compare with.
+    That a company closed is its last answer, whatever was asked then; so is a sale, unless the
+    figure adds up. What a participant tells at its end or afterwards is no start to compare with.
     """
     company = select_companies(scope, actor=actor)
     asked = exists().where(
         requested_figure.c.request_id == FigureRequest.id, requested_figure.c.figure_id == Figure.id
     )
     asks_for_figure = asked.correlate_except(requested_figure)
-    answers_it = or_(FigureRequest.fate == CompanyFate.CLOSED, asks_for_figure)
+    is_sold = and_(FigureRequest.fate == CompanyFate.SOLD, Figure.total == FigureTotal.LATEST)
+    answers_it = or_(FigureRequest.fate == CompanyFate.CLOSED, is_sold, asks_for_figure)
     is_early = FigureRequest.moment.in_((FigureMoment.START, FigureMoment.DURING))
     may_be_first = or_(is_early, company.c.turned_down, Figure.total == FigureTotal.SUM)
     requests = select_comparable_requests(scope, company, until=until)

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import false, select
+from sqlalchemy import false, or_, select
 
 from portal.core.errors import Mistake, Refused, present
 from portal.core.wording import N_, Sentence
@@ -19,6 +19,7 @@ from portal.models import (
     FigureRequest,
     FigureRequestState,
     FigureSource,
+    FigureTotal,
     FigureValue,
     Participation,
 )
@@ -28,6 +29,7 @@ from portal.platform.versions import require_version
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.mails import figures as letters
 from portal.programmes.queries import figure_requests as queries
+from portal.programmes.queries.figure_sheets import next_amount
 from portal.programmes.rules.figure_times import OVER, SILENT_AFTER, STILL_ASKED, without_consent
 from portal.programmes.service.figure_requests import (
     ask_again,
@@ -47,6 +49,9 @@ START_STAYS = Sentence(
     N_("The figures of its start would count as 0. If it closed later, choose “In business” here,"
        " and enter the closure on a later request. Else empty the figures.")
 )  # fmt: skip
+COVERED = N_(
+    "The answer of %(day)s covers these months too, so this could count twice. Leave it empty here."
+)
 WHAT = Sentence(N_("Write what you want to know."))
 
 
@@ -83,6 +88,7 @@ def answer(request: FigureRequest, submission: SubmittedAnswer, *, now: datetime
         return
     theirs = {**current_values(request), "reply": request.reply}
     require_version(request, submission.version, theirs=theirs)
+    require_not_covered(request, submission)
     FIGURES.make("answer", request, actor=PORTAL, now=now)
     was_over = request.fate in OVER
     save_values(request, submission, actor=PORTAL, now=now)
@@ -106,6 +112,7 @@ def enter(
         and submission.fate is CompanyFate.CLOSED
     ):
         raise Mistake("fate", START_STAYS)
+    require_not_covered(request, submission)
     with db.session.no_autoflush:  # the check constraint holds only once all is set
         FIGURES.make("enter", request, actor=actor, now=now)
         was_over = request.fate in OVER
@@ -117,6 +124,21 @@ def enter(
     )
     waive_earlier(request, actor=actor, now=now)
     propagate_closure(request, was_over=was_over, actor=actor, now=now)
+
+
+def require_not_covered(request: FigureRequest, submission: SubmittedAnswer) -> None:
+    """Refuse a late amount for months that were skipped: the next answer covers them."""
+    if request.moment is FigureMoment.START:
+        return
+    skipped = {figure.id for figure in request.figures if figure.total is FigureTotal.SUM}
+    is_thrown_out = request.state is FigureRequestState.WAIVED and request.question
+    if not is_thrown_out:
+        skipped -= {value.figure_id for value in request.values}
+    for each in submission.figures:
+        if each.hundredths and each.figure_id in skipped:
+            later = next_amount(request, each.figure_id)
+            if later and later.hundredths:
+                raise Mistake(f"figure_{each.key}", Sentence(COVERED, {"day": later.as_of}))
 
 
 def lock_consent(request: FigureRequest) -> None:
@@ -235,13 +257,21 @@ def waive_elsewhere(request: FigureRequest, *, corrects: bool, actor: Actor, now
 
     It says nothing of a day long before. What `corrects` an answer goes where that went.
     """
-    is_copy = (FigureRequest.state == FigureRequestState.WAIVED) & FigureRequest.fate.in_(OVER)
+    is_outdated = or_(
+        FigureRequest.fate.in_(OVER) if corrects else false(),
+        (FigureRequest.fate == CompanyFate.UNREACHABLE) & (FigureRequest.as_of > request.as_of),
+    )
+    is_copy = (FigureRequest.state == FigureRequestState.WAIVED) & is_outdated
     others = select(FigureRequest).where(
         FigureRequest.organisation_id == request.organisation_id,
         FigureRequest.id != request.id,
         FigureRequest.moment != FigureMoment.START,
-        FigureRequest.state.in_(queries.UNANSWERED) | (is_copy if corrects else false()),
+        FigureRequest.state.in_(queries.UNANSWERED) | is_copy,
     )
+    if db.session.scalar(
+        select(FigureRequest.id).filter_by(id=request.id).where(queries.predates_merge())
+    ):
+        others = others.where(queries.is_of(request.participation or present(request.application)))
     for each in db.session.scalars(others.with_for_update()):
         if each.state in queries.UNANSWERED:
             waive(each, actor=actor, now=now)

@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, exists, select
 from sqlalchemy.orm import aliased
 
-from portal.core.errors import Mistake, Refused
+from portal.core.errors import Mistake, Refused, present
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.core.workflow import Step
 from portal.extensions import db
@@ -393,6 +393,16 @@ def count_as_end(last_day: date, *whose: ColumnElement[bool]) -> None:
     )
     for request in db.session.scalars(requests.order_by(FigureRequest.id).with_for_update()):
         request.moment, request.months = FigureMoment.END, 0
+        if request.state is FigureRequestState.OPEN:
+            add_figures_of_end(request)
+
+
+def add_figures_of_end(request: FigureRequest) -> None:
+    """Let an open request ask also for what the programme asks at the end."""
+    plan = queries.plan_of(present(request.participation).cohort.programme_id)
+    at_end = [each.figure for each in plan if each.figure and each.at_end]
+    request.figures += [figure for figure in at_end if figure not in request.figures]
+    request.asks_fate |= all(each.at_end for each in plan if not each.figure)
 
 
 def withdraw_after(day: date, place: Participation, *, actor: Actor, now: datetime) -> None:

@@ -3,15 +3,18 @@
 from datetime import UTC, date, datetime
 
 import pytest
+from sqlalchemy import select
 
 from portal.core import clock
 from portal.models import (
     CohortState,
     FigurePeriod,
     FigureRequest,
+    FigureRhythm,
     FigureTotal,
     FigureUnit,
     ParticipationState,
+    PlannedFigure,
 )
 from portal.programmes import jobs
 from tests.feature.programmes.figures.request_steps import newest_link
@@ -99,3 +102,23 @@ def later(at):
         assert clock.now().date() == date(*day)
 
     return set_day
+
+
+@pytest.fixture
+def answer_on(browser, session, later, run_jobs):
+    def answer(day, answers):
+        later(*day)
+        run_jobs()
+        browser.sign_out()
+        browser.fill("figures.answer", answers, token=newest_link(session))
+
+    return answer
+
+
+@pytest.fixture
+def quarterly_grants(browser, session, grants, link):
+    """Grants are asked each quarter, and the company began with three jobs."""
+    session.scalars(
+        select(PlannedFigure).filter_by(figure=grants)
+    ).one().rhythm = FigureRhythm.QUARTER
+    browser.fill("figures.answer", {"figure_employees": "3"}, token=link)

@@ -7,7 +7,7 @@ from sqlalchemy import select
 
 from portal.core import clock
 from portal.extensions import db
-from portal.models import FigureRequest, FigureRhythm, Participation, PlannedFigure
+from portal.models import FigureRequest, Participation
 from portal.programmes.queries.figure_curves import own_figures
 from tests.factories.base import days
 from tests.feature.programmes.figures.request_steps import accounts, newest_link, record, told
@@ -22,26 +22,6 @@ def portfolio(browser, team, cohort):
         return browser.get("programmes.cohort_figures", id=cohort.id).main.text
 
     return read
-
-
-@pytest.fixture
-def answer_on(browser, session, later, run_jobs):
-    def answer(day, answers):
-        later(*day)
-        run_jobs()
-        browser.sign_out()
-        browser.fill("figures.answer", answers, token=newest_link(session))
-
-    return answer
-
-
-@pytest.fixture
-def quarterly_grants(browser, session, grants, link):
-    """Grants are asked each quarter, and the company began with three jobs."""
-    session.scalars(
-        select(PlannedFigure).filter_by(figure=grants)
-    ).one().rhythm = FigureRhythm.QUARTER
-    browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
 
 
 @pytest.mark.usefixtures("link")

@@ -1,0 +1,143 @@
+"""Figures that are entered late, corrected or thrown out."""
+
+from datetime import date
+
+import pytest
+from sqlalchemy import select
+
+from portal.core import clock
+from portal.models import FigureRequest
+from tests.feature.governance.merges import merge_organisations
+from tests.feature.programmes.figures.request_steps import newest_link
+
+pytestmark = pytest.mark.both_databases
+
+
+@pytest.fixture
+def on(browser, session, team, later, run_jobs):
+    """Let a day come, sign the manager in, and return the newest request."""
+
+    def go(*day):
+        later(*day)
+        run_jobs()
+        browser.sign_in(team, now=clock.now())
+        return session.scalar(select(FigureRequest).order_by(FigureRequest.as_of.desc()))
+
+    return go
+
+
+@pytest.fixture
+def enter(browser):
+    def save(request, **values):
+        browser.fill("programmes.enter_figures", {"source_note": "Phone", **values}, id=request.id)
+
+    return save
+
+
+@pytest.fixture
+def portfolio(browser, team, cohort):
+    def read():
+        browser.sign_in(team, now=clock.now())
+        page = browser.get("programmes.programme_figures", id=cohort.programme_id)
+        return " ".join(page.main.text.split())
+
+    return read
+
+
+def test_a_quarter_filled_in_late_counts_no_grant_twice(
+    browser, session, quarterly_grants, on, enter, answer_on, portfolio
+):
+    june = on(2026, 6, 2)
+    on(2026, 8, 31)
+    assert "Since 2 March 2026" in browser.get("figures.answer", token=newest_link(session)).text
+    answer_on((2026, 8, 31), {"figure_grants_raised": "500000"})
+    assert "500,000 since the start" in portfolio()
+    on(2026, 9, 3)
+    assert "Since 2 March 2026" in browser.get("programmes.enter_figures", id=june.id).text
+    typed = {"source_note": "Phone", "figure_grants_raised": "500000"}
+    page = browser.fill("programmes.enter_figures", typed, id=june.id, expect=422)
+    assert "31 August 2026 covers" in page.select_one("#figure_grants_raised-error").text
+    assert "500,000 since the start" in portfolio()
+
+
+@pytest.mark.parametrize(("in_june", "in_august", "total"), [("", "0", 70), ("0", "20", 90)])
+def test_an_amount_that_no_later_answer_has_is_taken(
+    quarterly_grants, on, enter, portfolio, in_june, in_august, total
+):
+    june = on(2026, 6, 2)
+    if in_june:
+        enter(june, figure_grants_raised=in_june)
+    enter(on(2026, 8, 31), figure_grants_raised=in_august)
+    enter(june, figure_grants_raised="70")
+    assert f"{total} since the start" in portfolio()
+
+
+@pytest.mark.parametrize("corrected", [False, True])
+def test_correcting_the_figure_of_a_sold_company_does_not_sell_its_buyer(
+    app, session, make, place, employees, link, on, enter, portfolio, corrected
+):
+    lost = make.Participation(state="active", joined_on=date(2026, 3, 2))
+    sale = make.FigureRequest(
+        participation=lost,
+        moment="end",
+        as_of=date(2026, 4, 1),
+        figures=[employees],
+        created_at=clock.now(),
+    )
+    on(2026, 4, 2)
+    enter(sale, fate="sold", figure_employees="4")
+    on(2026, 6, 1)
+    merge_organisations(app, session, make, place.organisation, lost.organisation)
+    end = on(2026, 8, 31)
+    if corrected:
+        enter(sale, figure_employees="5")
+    newest = on(2027, 8, 31)
+    assert (end.fate, newest.as_of) == (None, date(2027, 8, 31))
+
+
+@pytest.mark.parametrize("year", [2026, 2027])
+def test_a_company_that_was_not_reached_and_says_it_closed_counts_as_closed(
+    browser, link, on, enter, answer_on, portfolio, year
+):
+    browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
+    enter(on(2026, 8, 31), fate="unreachable")
+    answer_on((year, 9, 10), {"fate": "closed"})  # by the last link that it got
+    assert "3 → 0 jobs" in portfolio()
+
+
+@pytest.mark.parametrize("day", [(2026, 8, 31), (2026, 6, 2)])
+def test_a_company_sold_in_a_quarter_is_noted(quarterly_grants, on, answer_on, portfolio, day):
+    answer_on(day, {"fate": "sold"})
+    on(2026, 10, 1)
+    jobs = portfolio().split("Employees")[1].split("Turnover")[0]
+    assert "sold, without a figure: 1" in jobs
+
+
+@pytest.mark.parametrize("corrected", [False, True])
+def test_a_corrected_last_day_keeps_the_figures_of_the_end(
+    browser, session, place, quarterly_grants, on, answer_on, corrected
+):
+    on(2026, 6, 2)  # the quarter asks for grants alone, and is not answered
+    on(2026, 6, 20)
+    browser.fill("programmes.leave_cohort", {"reason": "No time."}, id=place.id)
+    on(2026, 6, 21)
+    if corrected:
+        browser.fill("programmes.correct_days", {"left_on": "2026-05-20"}, id=place.id)
+    on(2026, 6, 22)
+    end = session.scalars(select(FigureRequest).filter_by(moment="end", state="open")).one()
+    assert "employees" in [figure.key for figure in end.figures]
+
+
+def test_a_figure_that_was_thrown_out_does_not_return_as_same_as_before(
+    browser, session, link, on, answer_on, portfolio
+):
+    browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
+    answer_on((2026, 8, 31), {"figure_employees": "777"})
+    end = on(2026, 9, 1)
+    browser.fill("programmes.ask_back", {"question": "So many?"}, id=end.id)
+    browser.fill("programmes.waive_figures", {"reason": "A slip."}, id=end.id)
+    assert "777" not in portfolio()
+    curve = browser.get("programmes.participation", id=end.participation_id).main.text
+    on(2027, 8, 31)
+    form = browser.get("figures.answer", token=newest_link(session), same=1)
+    assert ("777" in curve, form.select_one("#figure_employees")["value"]) == (False, "3")
