@@ -191,7 +191,10 @@ class GrantForm(ForPlaceForm):
 
     place = SelectField(
         _("Was this aid taken back from a place by mistake?"),
-        description=_("Then reports to funders count it with that place."),
+        description=_(
+            "Then reports to funders count it with that place. Grant extra hours or months"
+            " at a desk anew from the company’s page in its cohort instead."
+        ),
         default="",
     )
     declared = BooleanField(DECLARED_TO_STAFF, validators=[InputRequired(ASK_FIRST)])

@@ -26,7 +26,7 @@ def test_the_worth_of_a_place_is_entered_once(session, make, pending, at_once):
     )
     answer = at_once(first, second)
     assert session.scalars(select(AidEntry.purpose)).all() == ["A desk"]
-    assert "has just entered what this place is worth" in answer.text
+    assert "on this legal basis is entered already" in answer.text
 
 
 def test_nobody_gets_two_full_posts(session, pending, at_once):

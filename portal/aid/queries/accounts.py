@@ -167,13 +167,21 @@ def entries(organisation: Organisation, mark: str | None, *, actor: Actor) -> Pa
     return page(query, Order(AidEntry.granted_on, AidEntry.id, descending=True), mark, size=LINES)
 
 
-def places_without_aid(organisation: Organisation) -> Sequence[Participation]:
-    """Return the places in cohorts of which the ledger says no worth, or only that it was 0.
+def places_without_aid(
+    organisation: Organisation, scheme: AidScheme | None = None
+) -> Sequence[Participation]:
+    """Return the places in cohorts whose worth can be entered on a legal basis, or on any.
 
-    What the company is still to sign for is granted by its signature.
+    A signature grants all that a place brings: nothing is missing until a grant is taken back.
     """
-    has_worth = has_line(or_(AidEntry.kind == AidKind.GRANTED, ledger.left_of(AidEntry.cents) > 0))
-    return places_of(organisation, ~has_worth & ~awaits_signature())
+    left, is_package = ledger.left_of(AidEntry.cents), AidEntry.about_part.is_(None)
+    has_worth = has_line(is_package & (AidEntry.scheme_id == AidScheme.id) & (left > 0))
+    bases = select(AidScheme.id).where(~has_worth.correlate(AidScheme, Participation))
+    if scheme:
+        bases = bases.where(AidScheme.id == scheme.id)
+    is_grant = AidEntry.kind == AidKind.GRANTED
+    is_open = ~has_line(is_grant) | has_line(is_grant & is_package & (left == 0))
+    return places_of(organisation, is_open & bases.exists() & ~awaits_signature())
 
 
 def places_taken_back(organisation: Organisation) -> Sequence[Participation]:

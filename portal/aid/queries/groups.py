@@ -7,7 +7,7 @@ from datetime import date
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, and_, exists, or_, select
-from sqlalchemy.orm import joinedload
+from sqlalchemy.orm import aliased, joinedload
 
 from portal.aid.audit_actions import AidAction
 from portal.extensions import db
@@ -76,6 +76,26 @@ def registered_groups() -> Iterator[RegisteredGroup]:
                     ours[number].id: stakes_between(members[0], number, group_links)
                     for number in members[1:]
                 },
+            )
+
+
+def pairs_below_refused_links() -> Iterator[RegisteredGroup]:
+    """Yield each parent and daughter that a refused link to their group no longer joins."""
+    parent, child = aliased(Organisation), aliased(Organisation)
+    refused = select(ControlLink.child_id).where(ControlLink.state == LinkState.REFUSED)
+    query = (
+        select(CompanyGroupLink, parent, child)
+        .join(parent, (parent.number == CompanyGroupLink.parent) & parent.merged_into_id.is_(None))
+        .join(child, (child.number == CompanyGroupLink.child) & child.merged_into_id.is_(None))
+        .where(CompanyGroupLink.ended_on.is_(None), parent.id != child.id)
+        .where(parent.id.in_(refused) | child.id.in_(refused))
+    )
+    for link, owner, owned in db.session.execute(query):
+        if is_control(link.kind, link.basis):
+            yield RegisteredGroup(
+                organisations=[owner, owned],
+                since={owned.id: link.since_on},
+                basis={owned.id: stakes_between(link.parent, link.child, [link])},
             )
 
 

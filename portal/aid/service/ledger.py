@@ -53,7 +53,7 @@ SOON = timedelta(days=7)
 TOGETHER = N_("Counted together with %(companies)s.")
 OWN = N_("%(company)s is an organisation of yours. Ask a colleague to enter its aid.")
 TOO_EARLY = N_("It was granted on %(day)s. Choose that day or a later one.")
-HAS_WORTH = Sentence(N_("Somebody has just entered what this place is worth."))
+HAS_WORTH = Sentence(N_("What this place is worth on this legal basis is entered already."))
 SAME_SUM = N_(
     "This sum is on the account already, without a place: “%(purpose)s” of %(day)s. If it is the"
     " same aid, take that line back first. If not, tick the box."
@@ -177,13 +177,17 @@ def enter(
     be worth a sum that is on the account already.
     """
     lock_by_name(EARLIER_AID)
+    if isinstance(about, Participation):
+        lock(about)
     lock_scheme(words.scheme)
     if here := written_under(words.key):
         return here
     if words.key and isinstance(about, Participation):
-        require_no_worth(about, organisation)
+        require_no_worth(about, organisation, words.scheme)
         if not (declared or is_another):
             require_not_pasted(organisation, value)
+        if not sum(each.cents for each in queries.entries_about(about)):
+            about.aid_settled_at = None  # what was settled was a worth that is gone
     require_new(organisation, value, words, granted_on=granted_on)
     kind = AidKind.DECLARED if declared else AidKind.EARLIER
     entry = write(
@@ -343,9 +347,11 @@ def written_under(key: UUID | None) -> AidEntry | None:
     return db.session.get(AidEntry, key) if key else None
 
 
-def require_no_worth(place: Participation, organisation: Organisation) -> None:
+def require_no_worth(
+    place: Participation, organisation: Organisation, scheme: AidScheme | None = None
+) -> None:
     """Refuse a place whose worth is in the ledger by now."""
-    if place not in places_without_aid(organisation):
+    if place not in places_without_aid(organisation, scheme):
         raise Mistake("place", HAS_WORTH)
 
 

@@ -70,7 +70,7 @@ def propose_from_registers(*, now: datetime) -> int:
     Companies that belong to one owner who is not here are linked to each other.
     """
     new = 0
-    for together in groups.registered_groups():
+    for together in (*groups.registered_groups(), *groups.pairs_below_refused_links()):
         first, *others = together.organisations
         for other in others:
             since = together.since[other.id]

@@ -397,7 +397,7 @@ def describe_withheld_changes(report: FunderReport) -> Iterator[str]:
 
 
 def describe_older_aid(report: FunderReport) -> Iterator[str]:
-    """Say of each company how its aid has changed for the time of a report before the last."""
+    """Say of each company how its aid has changed for the time of an earlier report."""
     for company, cents in report.content.get("older_aid", ()):
         text = OLDER_AID_ADDED if cents > 0 else OLDER_AID_TAKEN_BACK
         yield translate(text, company=company, amount=amount(abs(cents), "EUR"))

@@ -73,7 +73,7 @@ def last_handed_over(report: FunderReport) -> FunderReport | None:
 def changes_of_older_aid(report: FunderReport, last: FunderReport) -> Sequence[tuple[str, int]]:
     """Return by company the cents that were entered or taken back since the `last` report.
 
-    Only for days that an older report told of and these two do not: no number of theirs shows it.
+    Only for days that an earlier report told of and this one does not: its own list has the rest.
     """
     is_reported = exists().where(
         FunderReport.programme_id == report.programme_id,
@@ -87,7 +87,7 @@ def changes_of_older_aid(report: FunderReport, last: FunderReport) -> Sequence[t
         .select_from(AidEntry)
         .where(came_with_a_place(report.programme), is_reported, is_new)
         .where(AidEntry.created_at > last.made_at)
-        .where(*(~AidEntry.granted_on.between(each.from_on, each.to_on) for each in (report, last)))
+        .where(~AidEntry.granted_on.between(report.from_on, report.to_on))
         .group_by(Organisation.id)
         .having(cents != 0)
         .order_by(Organisation.name_key, Organisation.id)

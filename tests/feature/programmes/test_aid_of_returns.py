@@ -1,16 +1,27 @@
-"""A company is taken back in after the rate or the package has changed."""
+"""The aid of a place after a return, another rate or a correction."""
 
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 
 import pytest
 from sqlalchemy import select
 
-from portal.models import AidEntry, CohortState, ExchangeRate, OutgoingMail, Participation
+from portal.models import (
+    AidEntry,
+    CohortState,
+    ExchangeRate,
+    OutgoingMail,
+    Participation,
+    ParticipationState,
+    SessionState,
+)
+from tests.feature.programmes.report_data import made
 from tests.feature.programmes.test_aid_of_places import PACKAGE, SIGNED
+from tests.feature.programmes.test_funder_reports_later import FINAL, numbers
 
 pytestmark = pytest.mark.both_databases
 
 BEGINS, LEAVES, RETURNS = (datetime(2026, month, 1, 9, tzinfo=UTC) for month in (10, 11, 12))
+Y2026 = {"from_on": "2026-01-01", "to_on": "2026-12-31"}
 WHY = {"reason": "They said so."}
 
 
@@ -108,3 +119,95 @@ def test_aid_that_returns_with_a_cohort_needs_the_declarations(browser, make, pl
     browser.sign_in(make.staff("programmes"))
     page = browser.fill("programmes.reopen_cohort", WHY, id=place.cohort_id, expect=422)
     assert page.select("#declared-error")
+
+
+def enter(browser, place, amount, expect=302, **more):
+    """Enter earlier aid with its place."""
+    slug = place.organisation.slug
+    answers = {"scheme": "small", "purpose": "The place", "currency": "EUR", "amount": amount,
+               "granted_on": place.joined_on.isoformat(), **more}  # fmt: skip
+    return browser.fill(
+        "aid.enter_earlier", answers | {"place": str(place.id)}, expect=expect, slug=slug
+    )
+
+
+def old_places(browser, make, number):
+    browser.sign_in(make.staff("programmes"))
+    make.AidScheme(key="small")
+    cohort = make.Cohort(starts_on=date(2025, 3, 1), ends_on=date(2028, 3, 1))
+    facts = {"joined_on": cohort.starts_on, "state": ParticipationState.ACTIVE}
+    return [make.Participation(cohort=cohort, **facts) for _ in range(number)]
+
+
+def test_a_grant_entered_anew_at_the_right_rate_stays_in_its_report(
+    app, browser, session, place, head, on
+):
+    sign(browser, head, place)
+    on(datetime(2027, 1, 12, 9, tzinfo=UTC), 11.8)
+    browser.fill("aid.take_back", WHY, id=session.scalar(select(AidEntry.id)))
+    enter(browser, place, "34500", currency="NOK", rate="12")
+    assert sum(session.scalars(select(AidEntry.cents))) == 2_875_00
+    report = made(app, browser, session, place.cohort.programme, **Y2026)
+    assert (numbers(report)["aid.total"]["value"], report.content["without_aid"]) == (2_875_00, 0)
+
+
+def test_an_earlier_place_has_aid_on_two_legal_bases(app, browser, session, make):
+    [old] = old_places(browser, make, 1)
+    make.AidScheme(key="advice28")
+    enter(browser, old, "1000", purpose="Desk")
+    page = enter(browser, old, "2000", purpose="Hours", expect=422)
+    assert "on this legal basis is entered already" in page.select_one("#place-error").text
+    enter(browser, old, "2000", purpose="Hours", scheme="advice28")
+    report = made(app, browser, session, old.cohort.programme)
+    assert (numbers(report)["aid.total"]["value"], report.content["without_aid"]) == (3_000_00, 0)
+
+
+def test_aid_that_moves_to_another_company_is_a_change(app, browser, session, make):
+    wrong, right = old_places(browser, make, 2)
+    enter(browser, wrong, "3000")
+    first = made(app, browser, session, wrong.cohort.programme)
+    browser.fill("programmes.funder_report", FINAL, id=first.id)
+    browser.fill("aid.take_back", WHY, id=session.scalar(select(AidEntry.id)))
+    enter(browser, right, "3000")
+    content = made(app, browser, session, wrong.cohort.programme, **Y2026).content
+    assert dict(content["older_aid"]) == {
+        wrong.organisation.display_name: -3_000_00,
+        right.organisation.display_name: 3_000_00,
+    }
+
+
+def test_hours_beyond_the_place_can_be_found_after_graduation(browser, make, place, head, on):
+    sign(browser, head, place)
+    on(LEAVES, 11.5)
+    browser.send("programmes.move_participation", id=place.id, move="begin")
+    make.MentorSession(participation=place, state=SessionState.HELD, minutes=22 * 60)
+    browser.send("programmes.move_participation", id=place.id, move="graduate")
+    assert "22 of 20" in browser.get("programmes.grant_hours", id=place.id).text
+    page = browser.get("programmes.participation", id=place.id)
+    assert page.select(f"a[href$='{place.id}/desk']")
+    assert page.select(f"a[href$='{place.id}/hours']")
+
+
+def corrected_after_settling(browser, session, make):
+    [old] = old_places(browser, make, 1)
+    make.AidHistory(organisation_id=old.organisation_id)
+    old.cohort.held = 1
+    enter(browser, old, "30000")
+    wrong = session.scalar(select(AidEntry.id))
+    browser.fill("programmes.end_participation", WHY, id=old.id)
+    browser.fill("programmes.settle_aid", WHY | {"amount": "12000"}, id=old.id)
+    browser.fill("aid.take_back", {"reason": "A zero too many."}, id=wrong)
+    enter(browser, old, "3000")
+    assert sum(session.scalars(select(AidEntry.cents))) == 3_000_00
+    return old
+
+
+def test_a_corrected_worth_is_settled_anew(browser, session, make):
+    old = corrected_after_settling(browser, session, make)
+    assert browser.get("programmes.settle_aid", id=old.id).select("#amount")
+
+
+def test_a_wrong_worth_does_not_return_with_the_company(browser, session, make):
+    old = corrected_after_settling(browser, session, make)
+    browser.send("programmes.readmit", WHY | {"declared": "y"}, id=old.id)
+    assert sum(session.scalars(select(AidEntry.cents))) == 3_000_00

@@ -84,8 +84,9 @@ def test_aid_that_is_taken_back_from_an_older_report_is_told_once(
     report_on("2025-03-01", "2025-06-30")
     report_on("2025-07-01", "2025-12-31")
     enter(places[0], spring, kind=AidKind.REVERSED, cents=-5_000_00, reverses_id=grant.id)
-    enter(places[1], spring, cents=700_00)
-    for day in (date(2025, 2, 28), date(2025, 7, 1), date(2026, 1, 1)):  # in no older report
+    enter(places[1], spring, cents=300_00)
+    enter(places[1], date(2025, 7, 1), cents=400_00)
+    for day in (date(2025, 2, 28), date(2026, 1, 1)):  # in no earlier report
         enter(places[2], day)
     less, more, other = (place.organisation.display_name for place in places)
     text = " ".join(report_on("2026-01-01", "2026-03-31").split())

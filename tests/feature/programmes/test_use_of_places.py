@@ -302,6 +302,7 @@ def test_no_desk_asks_about_a_place_that_was_no_aid(browser, entered_later):
 def test_a_place_whose_worth_nobody_entered_is_not_said_to_be_worth_nothing(
     browser, session, make, company
 ):
+    make.AidScheme()
     place = make.Participation(organisation=company)
     leave_after_a_quarter(session, place)
     browser.sign_in(make.staff("programmes"))
