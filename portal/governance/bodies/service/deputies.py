@@ -58,7 +58,9 @@ def take_over_deputies(
 
 
 def carry_deputies(seat: BodySeat, following: BodySeat, *, now: datetime) -> None:
-    """Let the deputies of a seat stand in for the one that follows it."""
+    """Let the deputies of a seat stand in for the one that follows it; a deputy has none."""
+    if following.deputy_of_id:
+        return
     later = queries.not_over(now=following.starts_at)
     deputies = select(BodySeat).where(BodySeat.deputy_of_id == seat.id, later)
     for deputy in db.session.scalars(deputies).all():

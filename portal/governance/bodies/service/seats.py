@@ -30,6 +30,7 @@ from portal.governance.bodies.service.successions import (
     FOLLOWS,
     HANDED_ON,
     ask_who_follows,
+    defer_past_meeting,
     dropped_successors,
     predecessors,
     require_one_successor,
@@ -315,6 +316,7 @@ def hand_on(
     person = newcomers.find_or_make(invited, now=now)
     if not policy.appoints(actor, seat.body):
         require_own_successor(person, seat, now=now)
+    days = days if person.id == seat.person_id else defer_past_meeting(days, seat)
     require_one_successor(seat, person, rules.term_between(days, zone=language.zone(), now=now))
     was_open = not is_past(seat, now=now)
     vacate(seat, days, actor=actor, now=now)
@@ -381,6 +383,8 @@ def vacate(seat: BodySeat, days: SeatPeriod, *, actor: Actor, now: datetime) -> 
         raise Mistake("ends_on", BEFORE_THE_SEAT)
     if not seat.awaits_successor:
         close(seat, HANDED_ON, actor=actor, now=term.starts_at)
+    elif seat.ends_at and policy.appoints(actor, seat.body):  # the portal heard of the leaving late
+        seat.ends_at = max(seat.starts_at, min(seat.ends_at, term.starts_at))
     seat.awaits_successor = False
     db.session.flush()
 

@@ -289,9 +289,11 @@ def counts_at(of: BodyMeeting, *, that_day: bool, now: datetime) -> ColumnElemen
     joined_by = now if of.called_elsewhere else None
     # The body may have asked for the rules on competition only after the meeting.
     noted = MeetingAttendance.presence != Presence.COMING if of.state in WERE_HELD else false()
+    # Nobody can accept them for a term that was entered when it was over.
+    exempt = or_(noted, BodySeat.ends_at <= BodySeat.created_at) if of.called_elsewhere else noted
     return or_(
         and_(*seat_counts(now=min(now, of.starts_at), joined_by=joined_by)),
-        and_(noted, *seat_is_held(now=min(now, of.starts_at), joined_by=joined_by)),
+        and_(exempt, *seat_is_held(now=min(now, of.starts_at), joined_by=joined_by)),
         and_(came, *seat_counts(now=min(now, evening), joined_by=joined_by)),
     )
 

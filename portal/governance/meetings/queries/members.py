@@ -65,6 +65,23 @@ def select_members(
     )
 
 
+def attendance_before_merge(
+    meeting: BodyMeeting, member_ids: Collection[UUID]
+) -> dict[UUID, MemberAttendance]:
+    """Return by member what is noted of a duplicate merged into it, unless both were members."""
+    memberships = select(func.count()).where(
+        Membership.organisation_id == Organisation.merged_into_id,
+        Membership.ends_on.is_(None) | (Membership.ends_on >= day_of(meeting)),
+    )
+    rows = (
+        select(MEMBER_ID, MemberAttendance)
+        .join_from(MemberAttendance, Organisation)
+        .where(MemberAttendance.meeting_id == meeting.id)
+        .where(Organisation.merged_into_id.in_(member_ids), memberships.scalar_subquery() == 1)
+    )
+    return dict(db.session.execute(rows).all())
+
+
 def own_members(
     meeting: BodyMeeting, *, actor: Actor, now: datetime
 ) -> Sequence[Row[UUID, str, str, Presence | None]]:

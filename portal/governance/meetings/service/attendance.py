@@ -14,7 +14,12 @@ from portal.governance.meetings import policy
 from portal.governance.meetings.audit_actions import MeetingAction
 from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries.meetings import SeatAttendance
-from portal.governance.meetings.queries.members import count_electorate, of_members, own_members
+from portal.governance.meetings.queries.members import (
+    attendance_before_merge,
+    count_electorate,
+    of_members,
+    own_members,
+)
 from portal.governance.meetings.queries.minutes import has_stepped_out
 from portal.governance.meetings.service.calls import call, renew_entry
 from portal.governance.meetings.service.corrected_seats import align_attendance
@@ -122,7 +127,10 @@ def save_member_presence(meeting: BodyMeeting, presence_by_member: Mapping[UUID,
         MemberAttendance.organisation_id.in_(presence_by_member),
     )
     existing = {row.organisation_id: row for row in db.session.scalars(rows)}
+    merged = attendance_before_merge(meeting, presence_by_member.keys())
     for id, presence in presence_by_member.items():
+        if presence is Presence.PRESENT and id in merged:
+            db.session.delete(merged[id])  # else one member would be there twice
         if row := existing.get(id):
             row.presence = presence
         else:

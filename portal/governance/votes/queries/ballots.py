@@ -170,6 +170,15 @@ def elected_bodies() -> Sequence[Body]:
     return sorted(bodies, key=lambda body: (list(BodyKind).index(body.kind), by_name(body)))
 
 
+def seats_run_out(
+    body_id: UUID, person_id: UUID, *, since: datetime, now: datetime
+) -> Sequence[BodySeat]:
+    """Return somebody's seats in a body whose terms ran out since a moment: nobody ended them."""
+    rows = select(BodySeat).filter_by(body_id=body_id, person_id=person_id, reason="")
+    lately = rows.where(BodySeat.ends_at.between(since, now))
+    return db.session.scalars(lately.order_by(BodySeat.starts_at)).all()
+
+
 def live_seats(body_id: UUID, person_id: UUID, *, now: datetime) -> Sequence[BodySeat]:
     """Return the seats that somebody has in a body, or is to have."""
     rows = select(BodySeat).where(

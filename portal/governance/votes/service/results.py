@@ -326,16 +326,13 @@ def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datet
     Whoever has one already keeps its deputies and, unless another has taken it over, its role.
     It is for whom they stood for; if they have left those, for whom they sit now.
     """
-    first, role = language.day_of(now, language.zone()), SeatRole.MEMBER
-    stood_for, person = option.organisation, present(option.person)
-    organisation_id = (stood_for.merged_into_id or stood_for.id) if stood_for else None
+    first, person = language.day_of(now, language.zone()), present(option.person)
     require_present(body)  # locked before its seats, as by whoever ends one
     current_seats = queries.live_seats(body.id, person.id, now=now)
+    run_out = queries.seats_run_out(body.id, person.id, since=option.ballot.opens_at, now=now)
+    role, organisation_id = role_and_organisation(option, current_seats or run_out, now=now)
     for earlier in current_seats:
         if takes_room(earlier):
-            role = earlier.role
-            if organisation_id is None or has_left(person.id, organisation_id, now=now):
-                organisation_id = earlier.organisation_id
             follows_at = earlier.ends_at or max(earlier.starts_at, now)
             first = language.day_of(follows_at, language.zone())
         seats.vacate(earlier, SeatPeriod(first=first), actor=actor, now=now)
@@ -349,6 +346,19 @@ def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datet
     seats.answer_request(seat, actor=actor, now=now)
     seats.record(BodyAction.APPOINTED, seat, follows=current_seats, actor=actor, now=now)
     return seat
+
+
+def role_and_organisation(
+    option: BallotOption, held: Sequence[BodySeat], *, now: datetime
+) -> tuple[SeatRole, UUID | None]:
+    """Return as what and for whom a winner sits, given the seats that they held."""
+    role, stood_for = SeatRole.MEMBER, option.organisation
+    organisation_id = (stood_for.merged_into_id or stood_for.id) if stood_for else None
+    for earlier in filter(takes_room, held):
+        role = earlier.role
+        if organisation_id is None or has_left(earlier.person_id, organisation_id, now=now):
+            organisation_id = earlier.organisation_id
+    return role, organisation_id
 
 
 def is_taken(body: Body, role: SeatRole, days: SeatPeriod, *, now: datetime) -> bool:

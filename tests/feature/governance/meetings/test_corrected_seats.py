@@ -1,5 +1,6 @@
 """A seat was entered wrongly: it is put right, and the minutes follow."""
 
+import re
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -14,7 +15,9 @@ from portal.models import (
     Resolution,
     SeatRole,
 )
+from tests.factories.base import days
 from tests.feature.governance.meetings.test_convocation import facts
+from tests.feature.governance.merges import merge_organisations
 
 pytestmark = pytest.mark.both_databases
 
@@ -219,3 +222,91 @@ def test_minutes_that_are_being_corrected_name_who_stepped_out_as_they_were_sent
     assert f"Stepped out: {per.name}" in browser.get("governance.minutes", id=past_meeting.id).text
     browser.send("governance.send_minutes", id=past_meeting.id)
     assert "Stepped out" not in browser.get("governance.minutes", id=past_meeting.id).text
+
+
+def meet(make, body, day):
+    meeting = make.BodyMeeting(body=body, starts_at=march(day), called_at=march(1))
+    make.AgendaItem(meeting=meeting, minutes_text="Talked.", created_at=march(1))
+    return meeting
+
+
+def present(browser, meeting):
+    text = " ".join(browser.get("governance.meeting", id=meeting.id).main.text.split())
+    return re.search(r"(\d+ of \d+) present", text)[1]
+
+
+def test_a_seat_that_somebody_left_is_handed_on_from_a_past_day(
+    browser, make, session, board, seat, on
+):
+    board.size = 4
+    firm = make.Organisation()
+    role = make.Affiliation(person=make.Person(), organisation=firm, role="member")
+    seat = make.BodySeat(body=board, person=role.person, organisation=firm)
+    liv, meeting = make.colleague(firm), meet(make, board, 2)
+    on(march(20))
+    note_all(browser, meeting)
+    browser.sign_in(liv)
+    browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)
+    on(march(21))
+    browser.send("governance.strike_out_seat", id=seat.id, expect=409)
+    follows = {"email": liv.email, "starts_on": "2027-03-08"}
+    browser.fill("governance.hand_on_seat", follows, id=seat.id)
+    assert latest_seat(session, liv).starts_at == seat.ends_at == march(7, 23)
+
+
+@pytest.mark.parametrize("entered", [march(5, 18), march(6)], ids=["same day", "next day"])
+def test_who_was_followed_in_the_meeting_keeps_their_vote(browser, make, board, seat, on, entered):
+    meeting, vote = meet(make, board, 5), f"vote_{seat.id.hex}"
+    on(entered)
+    note_all(browser, meeting)
+    browser.fill(
+        "governance.resolve",
+        {"outcome": "adopted", "title": "Loan", "text": "We borrow."} | {vote: "no"},
+        id=meeting.items[0].id,
+    )
+    follows = {"email": make.Person().email, "starts_on": "2027-03-05"}
+    browser.fill("governance.hand_on_seat", follows, id=seat.id)
+    browser.send("governance.send_minutes", id=meeting.id)
+    assert present(browser, meeting) == "3 of 3"
+
+
+def test_a_member_who_becomes_a_deputy_leaves_no_extra_vote(browser, make, board, seat, on):
+    make.BodySeat(body=board, deputy_of=seat)
+    page = browser.get("governance.appoint", slug="styret")
+    eva = next(o["value"] for o in page.select("[name=deputy_of_id] option") if "Eva" in o.text)
+    steps_down = {"email": seat.person.email, "deputy_of_id": eva}
+    browser.fill("governance.appoint", steps_down, slug="styret")
+    browser.fill("governance.appoint", {"email": make.Person().email}, slug="styret")
+    meeting = meet(make, board, 5)
+    on(march(6))
+    note_all(browser, meeting)
+    assert present(browser, meeting) == "3 of 3"
+
+
+def tick(browser, meeting, *members):
+    ticks = {"members": [str(each.id) for each in members]}
+    browser.fill("governance.meeting_attendance", ticks, id=meeting.id)
+
+
+@pytest.mark.parametrize("members", [1, 2])
+def test_a_member_that_was_merged_since_is_there_once(app, browser, make, session, on, members):
+    firms = [make.voting_member() for _each in range(3)]
+    meeting = meet(make, make.Body(kind=BodyKind.ASSEMBLY), 5)
+    survivor = firms[1] if members == 2 else make.Organisation()
+    on(march(6))
+    tick(browser, meeting, firms[0])
+    merge_organisations(app, session, make, survivor, firms[0])
+    tick(browser, meeting, survivor)  # the list shows it without a tick
+    assert present(browser, meeting) == f"{members} of 3"
+
+
+@pytest.mark.parametrize("rivals", [False, True])
+def test_a_former_member_of_a_group_came_to_an_earlier_meeting(browser, make, session, on, rivals):
+    make.Body(slug="group", kind=BodyKind.WORKING_GROUP, rivals=rivals)
+    per = make.Person(name="Per Dahl")
+    term = {"email": per.email, "starts_on": "2026-01-01", "ends_on": "2026-12-31"}
+    browser.fill("governance.appoint", term, slug="group")
+    held = facts(days(-120)) | {"called": "By phone"}
+    browser.fill("governance.enter_meeting", held, slug="group")
+    meeting = session.scalars(select(BodyMeeting)).one()
+    assert "Per Dahl" in browser.get("governance.meeting_attendance", id=meeting.id).main.text

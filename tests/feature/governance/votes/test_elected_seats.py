@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import BallotState, BodyJoining, OutgoingMail, RequestState, SeatRole
+from portal.models import BallotState, BodyJoining, BodySeat, OutgoingMail, RequestState, SeatRole
 from tests.factories.base import days
 from tests.feature.governance.bodies.conftest import GROUP, seats
 from tests.feature.governance.votes.test_counting import certify
@@ -122,3 +122,14 @@ def test_a_winner_who_left_whom_they_stood_for_goes_on_for_whom_they_sit(
     make.BodySeat(body=board, person=per, organisation=sits_for, ends_at=days(20))
     elect(board, per, organisation=stood_for)
     assert seats(session)[-1].organisation == (sits_for if has_left else stood_for)
+
+
+@pytest.mark.parametrize("ends_in", [2, -0.5], ids=["still runs", "ran out"])
+def test_a_chair_whose_term_ran_out_before_the_protocol_stays_so(session, make, elect, ends_in):
+    body, firm = make.Body(term_months=24), make.voting_member()
+    kari = make.colleague(firm)
+    terms = {"role": SeatRole.CHAIR, "organisation": firm, "ends_at": days(ends_in)}
+    make.BodySeat(body=body, person=kari, **terms)
+    elect(body, kari)  # closed a day ago, within her term
+    new = session.scalar(select(BodySeat).filter_by(person=kari).order_by(BodySeat.id.desc()))
+    assert (new.role, new.organisation_id) == (SeatRole.CHAIR, firm.id)
