@@ -75,7 +75,8 @@ class ClearingReceiver(Protocol):
 class GivenHelp:
     """What an organisation was given on a day that may be a benefit of its membership.
 
-    `corrects` is when something else was noted that this takes the place of.
+    `corrects` is when something else was noted that this takes the place of; `noted_at` has every
+    moment at which this help was noted or corrected.
     """
 
     organisation_id: UUID
@@ -84,6 +85,7 @@ class GivenHelp:
     given_on: date
     what: Bilingual
     corrects: datetime | None = None
+    noted_at: tuple[datetime, ...] = ()
 
 
 class HelpReceiver(Protocol):

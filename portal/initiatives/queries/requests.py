@@ -27,6 +27,7 @@ from sqlalchemy.orm import joinedload
 from portal.aid.queries.ledger import (
     counted_with,
     counted_with_each,
+    entries_about,
     programme_team,
     without_history,
 )
@@ -159,6 +160,22 @@ def messages(request: HelpRequest) -> Sequence[Row[bool, str, datetime, str]]:
     )
     latest = query.order_by(HelpMessage.created_at.desc(), HelpMessage.id.desc())
     return db.session.execute(latest.limit(500)).all()[::-1]  # of too many, the oldest go
+
+
+def aid_left(request: HelpRequest) -> int | None:
+    """Return the aid of a request in øre: once it is granted, what the ledger has left of it."""
+    entries = entries_about(request) if request.aid_ore and request.agreed else ()
+    return sum(entry.amount for entry in entries) if entries else request.aid_ore
+
+
+def moments_noted(request: HelpRequest) -> tuple[datetime, ...]:
+    """Return each moment at which a delivery was noted or put right."""
+    query = select(AuditEvent.at).where(
+        AuditEvent.subject_type == request.__tablename__,
+        AuditEvent.subject_id == request.id,
+        AuditEvent.action.in_((HelpAction.DELIVERED.value, HelpAction.CORRECTED.value)),
+    )
+    return tuple(db.session.scalars(query))
 
 
 def noted_between(request: HelpRequest) -> tuple[datetime | None, datetime | None]:

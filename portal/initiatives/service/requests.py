@@ -331,6 +331,7 @@ def count_as_benefit(
         delivery = GivenHelp(
             organisation_id=request.organisation_id, benefit_key=request.item.benefit_key,
             quantity=quantity, given_on=day, what=Bilingual(name, name), corrects=corrects,
+            noted_at=queries.moments_noted(request) if corrects else (),
         )  # fmt: skip
         signals.send(signals.HELP_GIVEN, delivery, actor=actor, now=now)
 

@@ -80,6 +80,7 @@ def render_request(help_request: HelpRequest, form: Form) -> tuple[str, int]:
         by_nobody=ours and queries.is_answered_by_nobody(help_request, now=now),
         is_late=help_request.state is HelpState.ASKED and rules.is_late(help_request, day),
         unknown=None if ours else queries.unknown_aid(help_request, today=day),
+        aid_ore=queries.aid_left(help_request),
         keeps_aid=policy.office(actor),
         contact=find_contact(help_request, now=now),
     )

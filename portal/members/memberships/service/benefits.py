@@ -161,6 +161,8 @@ def record_help(support: GivenHelp, *, actor: Actor, now: datetime) -> None:
     is_reversed = reverse_help(support, actor=actor, now=now)
     if support.corrects and not is_reversed and merged_since(support, now=now):
         return  # it stays in the ledger that the merge closed
+    if support.corrects and not is_reversed and was_taken_back_by_hand(support):
+        return
     promised = benefits.promised_benefit(
         support.organisation_id, support.benefit_key, day=support.given_on
     )
@@ -180,6 +182,15 @@ def record_help(support: GivenHelp, *, actor: Actor, now: datetime) -> None:
             reference=what or support.what.en or support.what.nb,
         )
         write_use(membership, benefit, use, actor=actor, now=now)
+
+
+def was_taken_back_by_hand(support: GivenHelp) -> bool:
+    """Tell whether staff reversed a line of this help: a correction does not charge it again."""
+    own = select(Membership.id).where(Membership.organisation_id == support.organisation_id)
+    lines = select(BenefitUse.id).where(BenefitUse.membership_id.in_(own))
+    with_help = BenefitUse.recorded_at.in_(support.noted_at)
+    by_hand = lines.where(~with_help, BenefitUse.corrects_id.in_(lines.where(with_help)))
+    return db.session.scalar(by_hand.limit(1)) is not None
 
 
 def merged_since(support: GivenHelp, *, now: datetime) -> bool:
