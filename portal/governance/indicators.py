@@ -316,7 +316,7 @@ def is_due(action: StrategyAction, day: date) -> bool:
 def targets_met(at: AsOf) -> Reading:
     """Work out how many targets were met whose day has come."""
     due = due_targets(at)
-    met = [action for action, last in due if is_met(action, last)]
+    met = [row for row, last in due if is_met(row, last) or is_met(row, reading_when_due(row))]
     return Reading(
         value=percent(len(met), len(due)),
         numbers={"met": len(met), "due": len(due)},
@@ -327,6 +327,18 @@ def targets_met(at: AsOf) -> Reading:
             if row not in met
         ],
     )
+
+
+def reading_when_due(action: StrategyAction) -> StrategyReading | None:
+    """Return the figure of an action as it stood on its day: a later one undoes nothing."""
+    read = select(StrategyReading).where(
+        StrategyReading.action_id == action.history_id,
+        StrategyReading.value.is_not(None),
+        StrategyReading.read_on <= action.due_on,
+        counts_for(action.aim.strategy, StrategyReading),
+    )
+    newest = read.order_by(StrategyReading.read_on.desc(), StrategyReading.id.desc())
+    return db.session.scalar(newest.limit(1))
 
 
 def is_met(action: StrategyAction, last: StrategyReading | None) -> bool:

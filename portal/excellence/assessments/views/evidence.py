@@ -21,6 +21,7 @@ from portal.excellence.assessments.queries.packs import FrozenQuestion
 from portal.excellence.assessments.service import experts as expert_service
 from portal.excellence.assessments.service import packs as service
 from portal.excellence.assessments.views.blueprint import bp
+from portal.excellence.indicators.service.plans import displaced
 from portal.models import Assessment, AssessmentPack
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.forms.form import Form
@@ -39,6 +40,7 @@ def freeze(assessment: Assessment, form: FreezeForm) -> ResponseReturnValue:
         "excellence/assessments/freeze.html",
         assessment=assessment,
         overview=overview_of(assessment),
+        displaced=displaced(assessment.indicator_set, queries.set_in_force(rules.own_day(now))),
         closed=rules.not_preparing(assessment),
         unready=rules.not_freezable(assessment, now=now),
         late=rules.late_to_freeze(assessment, now=now),

@@ -37,6 +37,11 @@ class PlannedIndicator:
     measured: bool = False
     doubt: Sentence | None = None
 
+    @property
+    def is_reworded(self) -> bool:
+        """Tell whether it takes over from an indicator whose name is only alike."""
+        return bool(self.measured and self.before and likeness(self.row.name, self.before) < 1)
+
 
 def plan(rows: Sequence[SheetIndicator]) -> Sequence[PlannedIndicator]:
     """Find each row's predecessor in the newest set where name and unit are alike."""
@@ -82,6 +87,15 @@ def successors(earlier: IndicatorSet, later: IndicatorSet) -> Mapping[UUID, Indi
     unmatched = [(before, each) for before, each in pairs if each in others]
     reworded = {before.id: each for before, each in unmatched if goes_on(before, each)}
     return reworded | renumbered | same
+
+
+def displaced(earlier: IndicatorSet, later: IndicatorSet | None) -> Sequence[Indicator]:
+    """Return the indicators of a set that a later one numbers anew, or whose number it reuses."""
+    if later is None or later is earlier:
+        return []
+    following = successors(earlier, later)
+    by_code = {each.code: each for each in later.indicators}
+    return [each for each in earlier.indicators if following.get(each.id) != by_code.get(each.code)]
 
 
 def names_of(indicator: Indicator) -> set[str]:

@@ -37,18 +37,26 @@ def bring_set(form: SetForm) -> ResponseReturnValue:
     if not form.accepted:
         planned = plan(form.indicators) if form.seen.data else ()
         return form.page("excellence/indicators/bring_set.html", planned=planned)
-    words, key = form.words(), form.key.data
-    service.bring_set(words, form.indicators, key=key, actor=current_actor(), now=request_time())
-    if words.valid_from > today(now=request_time()):
-        flash(
-            _(
-                "The indicators are here. They count from %(day)s.",
-                day=language.day(words.valid_from),
-            )
-        )
+    actor, now, key = current_actor(), request_time(), form.key.data
+    brought = service.bring_set(form.words(), form.indicators, key=key, actor=actor, now=now)
+    if brought is not queries.set_in_force(today(now=now)):
+        flash_not_in_force(brought)
         return redirect(url_for(".sets"))
     flash(_("The indicators are here. Values follow in a minute."))
     return redirect(url_for(".index"))
+
+
+def flash_not_in_force(brought: IndicatorSet) -> None:
+    """Say from when on a new set counts, or that another overrides it."""
+    if brought.valid_from > today(now=request_time()):
+        day = language.day(brought.valid_from)
+        flash(_("The indicators are here. They count from %(day)s.", day=day))
+    else:
+        text = _(
+            "The indicators are here, but they do not count: another set begins later."
+            " Throw that one away, or bring these again with a later day."
+        )
+        flash(text, "warning")
 
 
 @bp.post("/sets/<uuid:id>/remove")

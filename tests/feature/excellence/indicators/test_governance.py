@@ -313,3 +313,14 @@ def test_a_seat_on_the_board_is_no_cooperation(read, make, member):
     make.BodySeat(body=board, person=make.colleague(fjord), organisation=fjord)
     held(make, board, 30)
     assert read("members_cooperating") == (0, [])
+
+
+@pytest.mark.parametrize(("in_time", "later", "share"), [(61_00, 55_00, 100), (59_00, 55_00, 0)])
+def test_a_target_that_was_met_on_its_day_stays_met(make, read, in_time, later, share):
+    plan = make.Strategy(first_year=2024, last_year=2027, resolution__decided_on=date(2024, 1, 5))
+    due = date(2024, 12, 31)
+    action = make.StrategyAction(aim__strategy=plan, start=20_00, target=60_00, due_on=due)
+    make.StrategyReading(action_id=action.id, value=in_time, read_on=due)
+    assert read("targets_met")[0] == share
+    make.StrategyReading(action_id=action.id, value=later, read_on=date(2026, 4, 1))
+    assert read("targets_met")[0] == share

@@ -85,3 +85,28 @@ def test_a_visit_that_did_not_take_place_renews_nothing(browser, session, passed
     assert "renew the label" not in browser.get("site.desk").text
     later.visit_starts_at, later.visit_ends_at = days(-3), days(-1)
     assert "renew the label" in browser.get("site.desk").text
+
+
+def test_freezing_names_the_questions_that_a_new_sheet_numbers_otherwise(browser, session, first):
+    assessment = begin(browser, session)
+    assert not browser.get("assessments.freeze", id=assessment.id).select("#displaced")
+    read_set(browser, ONE_MORE)
+    named = browser.get("assessments.freeze", id=assessment.id).select_one("#displaced").parent.text
+    assert "4.3 Action plan" in named
+    assert "1.1" not in named
+
+
+@pytest.mark.parametrize("name", ["Gender equality plan", "Action plan"])
+def test_a_name_that_is_only_alike_is_pointed_out(browser, first, name):
+    preview = read_set(browser, f"No;Indicator;Minimum\n4.3;{name};yes\n")
+    assert ("Before: “Action plan”" in preview) is (name != "Action plan")
+
+
+def test_a_sheet_that_begins_before_another_says_that_it_does_not_count(browser, first):
+    for name, day, official in (("Draft", "2026-05-11", ""), ("Official", "2026-01-01", "y")):
+        words = {"name": name, "valid_from": day, "official": official, "language": "en"}
+        words["lines"] = "No;Indicator;Minimum\n1.1;Committed participants;90 %\n"
+        browser.get("site.desk")
+        seen = browser.fill("label.bring_set", words, expect=200).select_one("input[name=seen]")
+        browser.fill("label.bring_set", words | {"seen": seen["value"]})
+    assert "but they do not count" in browser.get("label.sets").text
