@@ -32,8 +32,6 @@ class SeatPeriod:
 
     first: date | None = None
     last: date | None = None
-    #: A moment of the first day before which the term does not begin.
-    not_before: datetime | None = None
 
 
 @dataclass(frozen=True)
@@ -68,7 +66,6 @@ def term_between(days: SeatPeriod, *, zone: str, now: datetime) -> Term:
     today = now.astimezone(ZoneInfo(zone)).date()
     later = days.first is not None and days.first != today
     begins = first_moment(days.first or today, zone=zone) if later else now
-    begins = max(begins, days.not_before or begins)
     return Term(begins, first_moment(days.last + DAY, zone=zone) if days.last else None)
 
 

@@ -252,15 +252,20 @@ def was_reached_since(organisation_id: UUID, day: date) -> bool:
 def predates_merge() -> ColumnElement[bool]:
     """Return what is true of an answer that may be about a company which was merged in since.
 
-    What staff enter goes by when the request was made: they also correct old answers.
+    So may what staff enter later on a request that was made to that company.
     """
-    is_entered = FigureRequest.accepted_at == FigureRequest.answered_at
-    was_asked_before = MergeRecord.answered_at > FigureRequest.created_at
-    return exists().where(
+    merged_since = exists().where(
         MergeRecord.kept_organisation_id == FigureRequest.organisation_id,
         MergeRecord.state == MergeState.DONE,
-        (MergeRecord.answered_at >= FigureRequest.answered_at) | (is_entered & was_asked_before),
+        MergeRecord.answered_at >= FigureRequest.answered_at,
     )
+    was_to_another = exists().where(
+        AuditEvent.subject_type == FigureRequest.__tablename__,
+        AuditEvent.subject_id == FigureRequest.id,
+        AuditEvent.organisation_id != FigureRequest.organisation_id,
+    )
+    is_entered = FigureRequest.accepted_at.is_not_distinct_from(FigureRequest.answered_at)
+    return merged_since | (is_entered & was_to_another)
 
 
 def end_reported_elsewhere(place: Participation | Application) -> CompanyFate | None:

@@ -109,6 +109,7 @@ def make_sheet(request: FigureRequest) -> FigureSheet:
     """Put what is known beside each figure that a request asks for."""
     current_values = {value.figure_id: value for value in request.values}
     history = reported_values(request)
+    valid = [row for row in history if row.is_valid]  # the others still mark where a period begins
     record = record_to_use(request.organisation)
     from_registers = register_figures(request.organisation, record, as_of=request.as_of)
     closing = closure_figure(record)
@@ -119,10 +120,10 @@ def make_sheet(request: FigureRequest) -> FigureSheet:
                 figure=figure,
                 current=current_values.get(figure.id),
                 before=previous.hundredths
-                if (previous := last_before(request, figure, history))
+                if (previous := last_before(request, figure, valid))
                 else None,
                 before_on=previous.as_of if previous else None,
-                since=find_since(request, figure, previous),
+                since=find_since(request, figure, last_before(request, figure, history)),
                 elsewhere=find_elsewhere(request, figure, history),
                 from_register=from_registers.get(figure.key),
             )
@@ -162,6 +163,7 @@ def find_elsewhere(
         for row in history
         if row.figure_id == figure.id
         and row.participation_id not in {None, request.participation_id}
+        and row.is_valid
         and is_same_time(row.as_of, request.as_of)
         and is_same_time(find_since(row, figure, last_before(row, figure, history)), since)
     ]
@@ -186,7 +188,8 @@ def reported_values(request: FigureRequest) -> Sequence[ReportedValue]:
     """Return what a company told until about the day of a request, in order of time."""
     rows = (
         select(
-            FigureValue.figure_id, valid_or_null(FigureRequest).label("hundredths"),
+            FigureValue.figure_id, FigureValue.hundredths,
+            valid_or_null(FigureRequest).is_not(None).label("is_valid"),
             FigureRequest.id, FigureRequest.as_of,
             FigureRequest.moment, FigureRequest.participation_id, FigureRequest.application_id,
             Cohort.name_en, Cohort.name_nb, first_day_in_cohort().label("first_on"),

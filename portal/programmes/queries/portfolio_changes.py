@@ -226,6 +226,7 @@ def select_first_and_last(
     )
     asks_for_figure = asked.correlate_except(requested_figure)
     is_sold = and_(FigureRequest.fate == CompanyFate.SOLD, Figure.total == FigureTotal.LATEST)
+    is_sold &= FigureRequest.answered_at.is_not(None)  # a copy would hide the figure told with it
     answers_it = or_(FigureRequest.fate == CompanyFate.CLOSED, is_sold, asks_for_figure)
     is_early = FigureRequest.moment.in_((FigureMoment.START, FigureMoment.DURING))
     may_be_first = or_(is_early, company.c.turned_down, Figure.total == FigureTotal.SUM)

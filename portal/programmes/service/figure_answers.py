@@ -131,9 +131,7 @@ def require_not_covered(request: FigureRequest, submission: SubmittedAnswer) -> 
     if request.moment is FigureMoment.START:
         return
     skipped = {figure.id for figure in request.figures if figure.total is FigureTotal.SUM}
-    is_thrown_out = request.state is FigureRequestState.WAIVED and request.question
-    if not is_thrown_out:
-        skipped -= {value.figure_id for value in request.values}
+    skipped -= {value.figure_id for value in request.values}
     for each in submission.figures:
         if each.hundredths and each.figure_id in skipped:
             later = next_amount(request, each.figure_id)

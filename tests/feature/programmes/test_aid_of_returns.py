@@ -211,3 +211,13 @@ def test_a_wrong_worth_does_not_return_with_the_company(browser, session, make):
     old = corrected_after_settling(browser, session, make)
     browser.send("programmes.readmit", WHY | {"declared": "y"}, id=old.id)
     assert sum(session.scalars(select(AidEntry.cents))) == 3_000_00
+
+
+def test_a_zero_after_all_was_unused_stays_settled(browser, make):
+    [old] = old_places(browser, make, 1)
+    old.cohort.held = 1
+    enter(browser, old, "3000")
+    browser.fill("programmes.end_participation", WHY, id=old.id)
+    browser.fill("programmes.settle_aid", WHY | {"amount": "3000"}, id=old.id)
+    enter(browser, old, "0")
+    assert old.aid_settled_at

@@ -30,7 +30,6 @@ from portal.governance.bodies.service.successions import (
     FOLLOWS,
     HANDED_ON,
     ask_who_follows,
-    defer_past_meeting,
     dropped_successors,
     predecessors,
     require_one_successor,
@@ -316,7 +315,6 @@ def hand_on(
     person = newcomers.find_or_make(invited, now=now)
     if not policy.appoints(actor, seat.body):
         require_own_successor(person, seat, now=now)
-    days = days if person.id == seat.person_id else defer_past_meeting(days, seat)
     require_one_successor(seat, person, rules.term_between(days, zone=language.zone(), now=now))
     was_open = not is_past(seat, now=now)
     vacate(seat, days, actor=actor, now=now)

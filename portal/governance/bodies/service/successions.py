@@ -1,11 +1,10 @@
 """Which seats a new one follows, and what becomes of them when its holder never begins."""
 
 from collections.abc import Sequence
-from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import exists, func, select
+from sqlalchemy import exists, select
 from sqlalchemy.orm import aliased
 
 from portal.core.errors import Mistake
@@ -13,25 +12,8 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.audit_actions import BodyAction
 from portal.governance.bodies.queries.seats import not_over
-from portal.governance.bodies.rules import (
-    DAY,
-    SINGLE,
-    SeatPeriod,
-    Term,
-    first_moment,
-    is_full,
-    takes_room,
-)
-from portal.models import (
-    AuditEvent,
-    Body,
-    BodyMeeting,
-    BodySeat,
-    MeetingAttendance,
-    Person,
-    Presence,
-)
-from portal.platform import language
+from portal.governance.bodies.rules import SINGLE, Term, is_full, takes_room
+from portal.models import AuditEvent, Body, BodySeat, Person
 
 #: Why a seat ended, as its row keeps it.
 HANDED_ON, LEFT = "handed_on", "left"
@@ -111,23 +93,6 @@ def require_one_successor(seat: BodySeat, person: Person, term: Term) -> None:
     other = successor_of(seat)
     if other and is_alike(other, seat) and other.person_id != person.id and term.meets(other):
         raise Mistake("email", Sentence(GOES_TO_ANOTHER, {"name": other.person.name}))
-
-
-def defer_past_meeting(days: SeatPeriod, seat: BodySeat) -> SeatPeriod:
-    """Let a successor begin after a meeting of their first day to which the seat's holder came."""
-    if days.first is None:
-        return days
-    morning, night = (
-        first_moment(day, zone=language.zone()) for day in (days.first, days.first + DAY)
-    )
-    attended = (
-        select(func.max(BodyMeeting.starts_at))
-        .join(MeetingAttendance, MeetingAttendance.meeting_id == BodyMeeting.id)
-        .where(MeetingAttendance.seat_id == seat.id, MeetingAttendance.presence == Presence.PRESENT)
-        .where(BodyMeeting.starts_at >= morning, BodyMeeting.starts_at < night)
-    )
-    began = db.session.scalar(attended)
-    return replace(days, not_before=began + timedelta(seconds=1)) if began else days
 
 
 def likely_predecessors(seat: BodySeat) -> Sequence[BodySeat]:

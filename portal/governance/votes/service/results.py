@@ -357,7 +357,9 @@ def role_and_organisation(
     for earlier in filter(takes_room, held):
         role = earlier.role
         if organisation_id is None or has_left(earlier.person_id, organisation_id, now=now):
-            organisation_id = earlier.organisation_id
+            sat_for = earlier.organisation_id
+            is_gone = sat_for and has_left(earlier.person_id, sat_for, now=now)
+            organisation_id = None if is_gone else sat_for
     return role, organisation_id
 
 

@@ -254,7 +254,7 @@ def test_a_seat_that_somebody_left_is_handed_on_from_a_past_day(
     assert latest_seat(session, liv).starts_at == seat.ends_at == march(7, 23)
 
 
-@pytest.mark.parametrize("entered", [march(5, 18), march(6)], ids=["same day", "next day"])
+@pytest.mark.parametrize("entered", [march(5, 18), march(6)], ids=["that evening", "the day after"])
 def test_who_was_followed_in_the_meeting_keeps_their_vote(browser, make, board, seat, on, entered):
     meeting, vote = meet(make, board, 5), f"vote_{seat.id.hex}"
     on(entered)
@@ -264,7 +264,7 @@ def test_who_was_followed_in_the_meeting_keeps_their_vote(browser, make, board, 
         {"outcome": "adopted", "title": "Loan", "text": "We borrow."} | {vote: "no"},
         id=meeting.items[0].id,
     )
-    follows = {"email": make.Person().email, "starts_on": "2027-03-05"}
+    follows = {"email": make.Person().email, "starts_on": entered.date().isoformat()}
     browser.fill("governance.hand_on_seat", follows, id=seat.id)
     browser.send("governance.send_minutes", id=meeting.id)
     assert present(browser, meeting) == "3 of 3"

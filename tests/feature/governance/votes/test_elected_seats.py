@@ -133,3 +133,14 @@ def test_a_chair_whose_term_ran_out_before_the_protocol_stays_so(session, make, 
     elect(body, kari)  # closed a day ago, within her term
     new = session.scalar(select(BodySeat).filter_by(person=kari).order_by(BodySeat.id.desc()))
     assert (new.role, new.organisation_id) == (SeatRole.CHAIR, firm.id)
+
+
+def test_a_winner_does_not_sit_for_a_company_that_they_left(session, make, elect):
+    body, firm, kari = make.Body(term_months=24), make.voting_member(), make.Person()
+    make.Affiliation(
+        person=kari, organisation=firm, role="member", starts_at=days(-400), ends_at=days(-2)
+    )
+    make.BodySeat(body=body, person=kari, organisation=firm, starts_at=days(-300), ends_at=days(-4))
+    elect(body, kari)
+    new = session.scalar(select(BodySeat).filter_by(person=kari).order_by(BodySeat.id.desc()))
+    assert new.organisation_id is None

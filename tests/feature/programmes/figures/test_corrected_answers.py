@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.core import clock
-from portal.models import FigureRequest
+from portal.models import CompanyFate, FigureRequest, FigureRhythm, PlannedFigure
 from tests.feature.governance.merges import merge_organisations
 from tests.feature.programmes.figures.request_steps import newest_link
 
@@ -141,3 +141,54 @@ def test_a_figure_that_was_thrown_out_does_not_return_as_same_as_before(
     on(2027, 8, 31)
     form = browser.get("figures.answer", token=newest_link(session), same=1)
     assert ("777" in curve, form.select_one("#figure_employees")["value"]) == (False, "3")
+
+
+def tell(browser, session, **values):
+    browser.fill("figures.answer", values, token=newest_link(session))
+
+
+def test_a_doubted_quarter_is_confirmed_later(
+    browser, session, cohort, quarterly_grants, on, enter, portfolio
+):
+    june = on(2026, 6, 2)
+    tell(browser, session, figure_grants_raised="70")
+    august = on(2026, 8, 31)
+    assert "Since 2 June" in browser.get("figures.answer", token=newest_link(session)).text
+    tell(browser, session, figure_grants_raised="20")
+    on(2026, 9, 2)
+    browser.fill("programmes.ask_back", {"question": "Sure?"}, id=june.id)
+    assert "Since 2 June" in browser.get("programmes.enter_figures", id=august.id).text
+    enter(august, figure_employees="4")  # waives June by itself
+    enter(june, figure_grants_raised="70")
+    assert "90 since the start" in portfolio()
+
+
+def test_a_sale_told_with_its_figure(
+    browser, session, cohort, employees, quarterly_grants, on, enter, portfolio
+):
+    cohort.ends_on = date(2028, 3, 1)
+    session.scalars(
+        select(PlannedFigure).filter_by(figure=employees)
+    ).one().rhythm = FigureRhythm.YEAR
+    yearly = on(2027, 3, 2)
+    assert on(2027, 6, 3) is not yearly
+    enter(yearly, fate="sold", figure_employees="8")
+    assert "3 → 8 jobs" in portfolio()
+
+
+def test_a_closure_after_an_empty_duplicate_was_merged(
+    app, browser, session, make, place, employees, link, on, enter
+):
+    end = on(2026, 8, 31)
+    second = make.Participation(
+        organisation=place.organisation, state="active", joined_on=date(2026, 3, 2)
+    )
+    other = make.FigureRequest(
+        participation=second, moment="end", as_of=date(2026, 8, 31), figures=[employees]
+    )
+    on(2026, 9, 2)
+    merge_organisations(app, session, make, place.organisation, make.Organisation())
+    on(2026, 9, 5)
+    enter(end, fate="closed")
+    session.expire_all()
+    assert (other.state.value, other.fate) == ("waived", CompanyFate.CLOSED)
