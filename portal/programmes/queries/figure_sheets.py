@@ -24,8 +24,8 @@ from portal.models import (
 from portal.models.programmes.cohorts import first_day_in_cohort
 from portal.programmes.queries.figure_requests import figure_request, is_of, request_by_link
 from portal.programmes.queries.portfolio_scope import (
+    current_value,
     is_second_place,
-    valid_hundredths,
     valid_or_null,
 )
 from portal.programmes.queries.register_figures import record_to_use, register_figures
@@ -211,7 +211,7 @@ def reported_values(request: FigureRequest) -> Sequence[ReportedValue]:
 
 def next_amount(request: FigureRequest, figure_id: UUID) -> ResultRow | None:
     """Return `as_of` and `hundredths` of the next answer for a figure after a request."""
-    hundredths = valid_hundredths(FigureRequest)
+    hundredths = current_value(FigureValue.hundredths, FigureRequest)
     later = (
         select(FigureRequest.as_of, hundredths.label("hundredths"))
         .join(Figure, Figure.id == figure_id)

@@ -213,11 +213,12 @@ def test_a_wrong_worth_does_not_return_with_the_company(browser, session, make):
     assert sum(session.scalars(select(AidEntry.cents))) == 3_000_00
 
 
-def test_a_zero_after_all_was_unused_stays_settled(browser, make):
+@pytest.mark.parametrize(("amount", "grantor"), [("0", ""), ("500", "The county")])
+def test_what_is_no_aid_of_ours_leaves_a_place_settled(browser, make, amount, grantor):
     [old] = old_places(browser, make, 1)
     old.cohort.held = 1
     enter(browser, old, "3000")
     browser.fill("programmes.end_participation", WHY, id=old.id)
     browser.fill("programmes.settle_aid", WHY | {"amount": "3000"}, id=old.id)
-    enter(browser, old, "0")
+    enter(browser, old, amount, grantor=grantor)
     assert old.aid_settled_at

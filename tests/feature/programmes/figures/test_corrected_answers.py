@@ -192,3 +192,14 @@ def test_a_closure_after_an_empty_duplicate_was_merged(
     enter(end, fate="closed")
     session.expire_all()
     assert (other.state.value, other.fate) == ("waived", CompanyFate.CLOSED)
+
+
+def test_an_answer_that_is_asked_back_still_covers_its_months(
+    browser, quarterly_grants, on, answer_on
+):
+    june = on(2026, 6, 2)
+    answer_on((2026, 8, 31), {"figure_grants_raised": "70"})
+    browser.fill("programmes.ask_back", {"question": "Sure?"}, id=on(2026, 9, 2).id)
+    typed = {"source_note": "Phone", "figure_grants_raised": "70"}
+    page = browser.fill("programmes.enter_figures", typed, id=june.id, expect=422)
+    assert "31 August 2026 covers" in page.main.text
