@@ -168,25 +168,24 @@ def aid_left(request: HelpRequest) -> int | None:
     return sum(entry.amount for entry in entries) if entries else request.aid_ore
 
 
-def moments_noted(request: HelpRequest) -> tuple[datetime, ...]:
-    """Return each moment at which a delivery was noted or put right."""
-    query = select(AuditEvent.at).where(
+def select_moments_noted(request: HelpRequest) -> Select[datetime]:
+    """Select each moment at which a delivery was noted or put right."""
+    return select(AuditEvent.at).where(
         AuditEvent.subject_type == request.__tablename__,
         AuditEvent.subject_id == request.id,
         AuditEvent.action.in_((HelpAction.DELIVERED.value, HelpAction.CORRECTED.value)),
     )
-    return tuple(db.session.scalars(query))
+
+
+def moments_noted(request: HelpRequest) -> tuple[datetime, ...]:
+    """Return each moment at which a delivery was noted or put right."""
+    return tuple(db.session.scalars(select_moments_noted(request)))
 
 
 def noted_between(request: HelpRequest) -> tuple[datetime | None, datetime | None]:
     """Return when the delivery that counts was noted, and when it was last put right or noted."""
     delivered_at = func.max(AuditEvent.at).filter(AuditEvent.action == HelpAction.DELIVERED.value)
-    actions = (HelpAction.DELIVERED.value, HelpAction.CORRECTED.value)
-    query = select(delivered_at, func.max(AuditEvent.at)).where(
-        AuditEvent.subject_type == request.__tablename__,
-        AuditEvent.subject_id == request.id,
-        AuditEvent.action.in_(actions),
-    )
+    query = select_moments_noted(request).with_only_columns(delivered_at, func.max(AuditEvent.at))
     first, last = db.session.execute(query).one()
     return first, last
 

@@ -3,7 +3,7 @@
 from flask import redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 
-from portal.models.base import ResultRow
+from portal.models import ResultRow
 from portal.news import policy
 from portal.news.presentation.structured_data import as_schema
 from portal.news.queries import stories as queries

@@ -11,8 +11,7 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired
 
 from portal.aid.forms import ASK_FIRST
-from portal.models import Cohort, ParticipationState
-from portal.models.base import ResultRow
+from portal.models import Cohort, ParticipationState, ResultRow
 from portal.programmes.queries.cohort_endings import CohortEnding, settled_with
 from portal.programmes.queries.support import still_taken_back
 from portal.programmes.service.cohort_endings import ClosingPlan

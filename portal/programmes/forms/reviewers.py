@@ -9,8 +9,7 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import ValidationError
 
 from portal.core.addresses import email_address, name_beside, split_people
-from portal.models import CallStage
-from portal.models.base import ResultRow
+from portal.models import CallStage, ResultRow
 from portal.platform import cluster
 from portal.platform.newcomers import InvitedPerson
 from portal.programmes.forms.decisions import TEXT

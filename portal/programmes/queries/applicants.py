@@ -17,8 +17,8 @@ from portal.models import (
     Organisation,
     Person,
     PersonState,
+    ResultRow,
 )
-from portal.models.base import ResultRow
 from portal.platform.organisations import BINDING, select_affiliated
 
 MOST_CONTACTS, MOST_EARLIER = 10, 5

@@ -9,8 +9,7 @@ from wtforms import SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, Optional
 
-from portal.models import Body, BodyKind, GovernanceAudience, Person, Resolution
-from portal.models.base import ResultRow
+from portal.models import Body, BodyKind, GovernanceAudience, Person, Resolution, ResultRow
 from portal.platform.language import localized_text
 from portal.web.forms.fields import DayField, MarkedText, MaxLength, Prose, Trimmed, Validator
 from portal.web.forms.words import WordField, choices

@@ -20,8 +20,8 @@ from portal.models import (
     Passkey,
     Person,
     RecoveryCode,
+    ResultRow,
 )
-from portal.models.base import ResultRow
 from portal.platform.paging import Order, PageOfRows, page
 
 
