@@ -117,6 +117,21 @@ def votes_needed(votes: int, percent: int) -> int:
     return min(votes, votes * percent // 100 + 1) if votes else 1
 
 
+def vote_by_seat(seats: Sequence[BodySeat]) -> dict[UUID, UUID]:
+    """Map the seats at a meeting to the seat whose vote each casts.
+
+    A deputy casts their member's, and whoever takes over during the day that of the one who goes.
+    """
+    votes = {seat.id: seat.deputy_of_id or seat.id for seat in seats}
+    members = [seat for seat in seats if seat.votes and seat.deputy_of_id is None]
+    for gone in members:
+        for seat in members:
+            if seat.starts_at == gone.ends_at and votes[seat.id] == seat.id:
+                votes |= {id: gone.id for id, vote in votes.items() if vote == seat.id}
+                break
+    return votes
+
+
 def count_quorum(
     seats: Sequence[BodySeat],
     presence: Mapping[UUID, Presence],
@@ -129,18 +144,18 @@ def count_quorum(
     `without` are the people who stepped out. Their seats do not count, neither there nor missing,
     unless a deputy is there to vote instead.
     """
+    vote_of = vote_by_seat(seats)
     there = {
-        seat.deputy_of_id or seat.id
+        vote_of[seat.id]
         for seat in seats
         if seat.votes
         and presence.get(seat.id) is Presence.PRESENT
         and seat.person_id not in without
     }
-    seat_ids = {seat.id for seat in seats}
     votes = {
-        seat.deputy_of_id or seat.id
+        vote_of[seat.id]
         for seat in seats
-        if seat.votes and seat.deputy_of_id not in seat_ids and seat.person_id not in without
+        if seat.votes and seat.deputy_of_id not in vote_of and seat.person_id not in without
     }
     votes |= there & {seat.id for seat in seats if seat.votes}
     return Quorum(there=len(there & votes), of=len(votes), needed=votes_needed(len(votes), percent))

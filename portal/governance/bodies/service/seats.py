@@ -33,6 +33,7 @@ from portal.governance.bodies.service.successions import (
     dropped_successors,
     predecessors,
     require_one_successor,
+    require_vote_kept,
     seat_at,
     stop_waiting,
 )
@@ -315,7 +316,9 @@ def hand_on(
     person = newcomers.find_or_make(invited, now=now)
     if not policy.appoints(actor, seat.body):
         require_own_successor(person, seat, now=now)
-    require_one_successor(seat, person, rules.term_between(days, zone=language.zone(), now=now))
+    term = rules.term_between(days, zone=language.zone(), now=now)
+    require_one_successor(seat, person, term)
+    require_vote_kept(seat, person, term)
     was_open = not is_past(seat, now=now)
     vacate(seat, days, actor=actor, now=now)
     never_begins = was_open and seat.starts_at == seat.ends_at

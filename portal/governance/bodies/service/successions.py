@@ -12,8 +12,18 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.audit_actions import BodyAction
 from portal.governance.bodies.queries.seats import not_over
-from portal.governance.bodies.rules import SINGLE, Term, is_full, takes_room
-from portal.models import AuditEvent, Body, BodySeat, Person
+from portal.governance.bodies.rules import DAY, SINGLE, Term, is_full, takes_room
+from portal.models import (
+    AgendaItem,
+    AuditEvent,
+    Body,
+    BodyMeeting,
+    BodySeat,
+    MeetingAttendance,
+    Person,
+    Presence,
+    Resolution,
+)
 
 #: Why a seat ended, as its row keeps it.
 HANDED_ON, LEFT = "handed_on", "left"
@@ -23,6 +33,7 @@ GOES_TO_ANOTHER = N_(
     "This seat goes on to a term of %(name)s already. End that one first, or choose a last day"
     " before it."
 )
+VOTED_THAT_DAY = N_("%(name)s had a vote at a meeting on this day. Choose the day after.")
 
 
 def predecessors(seat: BodySeat) -> Sequence[BodySeat]:
@@ -93,6 +104,23 @@ def require_one_successor(seat: BodySeat, person: Person, term: Term) -> None:
     other = successor_of(seat)
     if other and is_alike(other, seat) and other.person_id != person.id and term.meets(other):
         raise Mistake("email", Sentence(GOES_TO_ANOTHER, {"name": other.person.name}))
+
+
+def require_vote_kept(seat: BodySeat, person: Person, term: Term) -> None:
+    """Refuse a successor's first day on which the seat's holder took part in a resolution."""
+    if person.id == seat.person_id or not seat.votes:
+        return
+    resolved = (
+        select(Resolution.id)
+        .join(Resolution.item)
+        .join(AgendaItem.meeting)
+        .join(MeetingAttendance, MeetingAttendance.meeting_id == BodyMeeting.id)
+        .where(MeetingAttendance.seat_id == seat.id, MeetingAttendance.presence == Presence.PRESENT)
+        .where(BodyMeeting.starts_at >= term.starts_at)
+        .where(BodyMeeting.starts_at < term.starts_at + DAY)
+    )
+    if db.session.scalar(select(resolved.exists())):
+        raise Mistake("starts_on", Sentence(VOTED_THAT_DAY, {"name": seat.person.name}))
 
 
 def likely_predecessors(seat: BodySeat) -> Sequence[BodySeat]:

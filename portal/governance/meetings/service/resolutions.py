@@ -19,7 +19,7 @@ from portal.governance.meetings.queries import meetings as meeting_queries
 from portal.governance.meetings.queries import resolutions as queries
 from portal.governance.meetings.queries.members import votes_on
 from portal.governance.meetings.queries.minutes import has_stepped_out
-from portal.governance.meetings.rules import DECISIONS, came_too_late
+from portal.governance.meetings.rules import DECISIONS, came_too_late, vote_by_seat
 from portal.governance.meetings.service.items import require_not_dropped
 from portal.governance.meetings.service.minutes import require_held
 from portal.governance.meetings.workflow import FOLLOW_UP
@@ -150,12 +150,13 @@ def require_earlier(old: Resolution | None, *, than: date) -> None:
 def require_voters(seats: Sequence[BodySeat], votes: Sequence[NamedVote]) -> None:
     """Refuse the vote of somebody who was not there or had none, and a second one for a seat."""
     voters = {seat.id: seat for seat in seats}
+    vote_of = vote_by_seat(seats)
     voted_for: dict[UUID, BodySeat] = {}
     for vote in votes:
         seat = voters.get(vote.seat_id)
         if seat is None:
             raise Mistake(name_vote(vote.seat_id), NO_VOTE)
-        first = voted_for.setdefault(seat.deputy_of_id or seat.id, seat)
+        first = voted_for.setdefault(vote_of[seat.id], seat)
         if first is not seat:
             raise Mistake(name_vote(seat.id), Sentence(SAME_SEAT, {"name": first.person.name}))
 

@@ -310,3 +310,26 @@ def test_a_former_member_of_a_group_came_to_an_earlier_meeting(browser, make, se
     browser.fill("governance.enter_meeting", held, slug="group")
     meeting = session.scalars(select(BodyMeeting)).one()
     assert "Per Dahl" in browser.get("governance.meeting_attendance", id=meeting.id).main.text
+
+
+def test_a_seat_is_not_taken_from_under_a_resolution(browser, make, seat, liv, met):
+    make.Resolution(body=met.body, item=met.items[0])
+    follows = {"email": liv.email, "starts_on": "2027-03-05"}
+    page = browser.fill("governance.hand_on_seat", follows, id=seat.id, expect=422)
+    assert "Per Dahl had a vote at a meeting on this day" in page.main.text
+    browser.fill("governance.hand_on_seat", follows | {"starts_on": "2027-03-06"}, id=seat.id)
+    assert present(browser, met) == "3 of 3"
+
+
+@pytest.mark.parametrize("holder_came", [True, False])
+def test_a_seat_that_changes_hands_in_a_meeting_is_one_vote(
+    browser, make, board, seat, liv, on, holder_came
+):
+    meeting = meet(make, board, 5)
+    on(march(5, 13))
+    browser.fill("governance.hand_on_seat", {"email": liv.email}, id=seat.id)
+    boxes = browser.get("governance.meeting_attendance", id=meeting.id).select("[name=there]")
+    there = [box["value"] for box in boxes if holder_came or box["value"] != str(seat.id)]
+    assert len(there) == 3 + holder_came
+    browser.fill("governance.meeting_attendance", {"there": there}, id=meeting.id)
+    assert present(browser, meeting) == "3 of 3"
