@@ -44,7 +44,7 @@ from portal.models.programmes.cohorts import first_day_in_cohort, has_begun
 from portal.platform import language
 from portal.platform.exchange_rates import KRONER
 from portal.programmes.queries.portfolio_scope import is_withdrawn
-from portal.programmes.rules.cohorts import OPEN_MILESTONES
+from portal.programmes.rules.cohorts import LEFT, OPEN_MILESTONES
 from portal.programmes.rules.figure_times import ANSWER_WITHIN
 from portal.programmes.rules.funder_reports import ReportNumber, ReportSection
 
@@ -129,13 +129,10 @@ def ids_of(rows: Rows) -> Sequence[str]:
 
 
 def companies(programme: Programme, period: Period) -> ReportSection:
-    """Return the companies that took part, and how they stand: a line for each of their places.
-
-    A place that stayed with a merged company is no ending: the one that was kept has its own there.
-    """
+    """Return the companies that took part, and how they stand: a line for each of their places."""
     participations = places(programme, period)
     over = [row for row in participations if row.left_on and row.left_on <= period.to_on]
-    over = [row for row in over if row.merged_into_id is None]
+    over = [row for row in over if is_ending(row, participations)]
     joined = [row for row in participations if row.joined_on >= period.from_on]
     numbers = [
         ReportNumber(key="companies.took_part", value=count_companies(participations)),
@@ -157,12 +154,24 @@ def companies(programme: Programme, period: Period) -> ReportSection:
     )
 
 
+def is_ending(place: ResultRow, participations: Rows) -> bool:
+    """Tell whether the end of a place is its company's.
+
+    One that stayed with a merged company is only if it was completed and the kept one has none.
+    """
+    if place.merged_into_id is None:
+        return True
+    in_cohort = {row.organisation_id for row in participations if row.cohort_id == place.cohort_id}
+    return place.state not in LEFT and place.merged_into_id not in in_cohort
+
+
 def count_endings(over: Rows) -> Sequence[ReportNumber]:
     """Count the companies whose places ended; only the total is public, not how they ended."""
-    ended = dict.fromkeys((str(row.organisation_id) for row in over), 1)
+    endings = [(str(row.merged_into_id or row.organisation_id), row.state) for row in over]
+    ended = {company: 1 for company, _state in endings}
     numbers = [ReportNumber(key="companies.ended", value=len(ended), who=ended, hides_zeros=True)]
     for state in ENDINGS:
-        who = {str(row.organisation_id): 1 for row in over if row.state is state}
+        who = {company: 1 for company, ending in endings if ending is state}
         numbers.append(
             ReportNumber(
                 key=f"companies.{state.value}", value=len(who), public=False, who=who,
@@ -175,18 +184,21 @@ def count_endings(over: Rows) -> Sequence[ReportNumber]:
 def places(programme: Programme, period: Period) -> Rows:
     """Return the places that companies had in a time, by the name of the company."""
     first_day = first_day_in_cohort()
+    # A place that is ended late gets its cohort's last day.
+    may_last = or_(Cohort.ends_on >= period.from_on, first_day >= period.from_on)
     return db.session.execute(
         select(
             Participation.id, Participation.organisation_id, Organisation.display_name,
             Organisation.number, Cohort.name_en, Cohort.name_nb, first_day.label("joined_on"),
             Participation.left_on, Participation.state, Organisation.merged_into_id,
+            Participation.cohort_id,
         )
         .join(Participation.organisation)
         .join(Participation.cohort)
         .where(Cohort.programme_id == programme.id, first_day <= period.to_on, *has_begun())
         .where(
             or_(
-                Participation.left_on.is_(None),
+                and_(Participation.left_on.is_(None), may_last),
                 and_(Participation.left_on >= period.from_on, Participation.left_on >= first_day),
             )
         )
