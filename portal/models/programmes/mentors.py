@@ -125,6 +125,9 @@ class Mentoring(Row):
     hours: Mapped[int]
     began_on: Mapped[date]
     ended_on: Mapped[date | None]
+    #: When more hours were last agreed, and how many were held by then: the rest lie after it.
+    raised_on: Mapped[date | None]
+    held_when_raised: Mapped[int | None]
 
     participation: Mapped[Participation] = relationship()
     mentor: Mapped[Mentor] = relationship()

@@ -35,7 +35,6 @@ MOST = 200
 LONGEST = timedelta(days=1)
 #: How far ahead a desk looks, and how long desks and calendars keep what is over.
 COMING, LOOK_BACK = timedelta(days=14), timedelta(days=60)
-TAKES_TIME = MentorSession.state != SessionState.CANCELLED
 #: A free time of a mentor whose account is not blocked.
 BOOKABLE = and_(
     MentorSession.state == SessionState.FREE,
@@ -49,6 +48,7 @@ DISPUTED = and_(
     MentorSession.company_said.is_not(None),
     or_(MentorSession.mentor_confirmed_at.is_(None), MentorSession.company_confirmed_at.is_(None)),
 )
+TAKES_TIME = MentorSession.state.not_in((SessionState.CANCELLED, SessionState.MISSED)) | DISPUTED
 
 
 def with_both_sides() -> Sequence[ORMOption]:
@@ -215,6 +215,19 @@ def sessions_together(mentoring: Mentoring) -> Sequence[MentorSession]:
         MentorSession.participation_id == mentoring.participation_id,
     )
     return db.session.scalars(statement.order_by(MentorSession.starts_at.desc()).limit(MOST)).all()
+
+
+def sessions_with_any_mentor(
+    participation: Participation, *, actor: Actor
+) -> Sequence[MentorSession]:
+    """Return the times of a company with its own mentors and with others, the newest first."""
+    statement = (
+        MentorSession.visible_to(actor)
+        .where(MentorSession.participation_id == participation.id)
+        .options(joinedload(MentorSession.mentor).joinedload(Mentor.person))
+        .order_by(MentorSession.starts_at.desc(), MentorSession.id)
+    )
+    return db.session.scalars(statement.limit(MOST)).all()
 
 
 def taken_by_mentor(

@@ -130,16 +130,18 @@ def commitments(
     """Return what every mentor has agreed on, or one of them, perhaps but for one company."""
     rows = select_active_mentorings(mentor).where(Mentoring.id != but.id if but else true())
     agreed: dict[UUID, list[Commitment]] = defaultdict(list)
-    for mentor_id, hours, began_on, ends_on in db.session.execute(rows):
-        monthly = monthly_hours(hours, first=began_on, last=ends_on)
+    for mentor_id, hours, first, ends_on in db.session.execute(rows):
+        monthly = monthly_hours(max(0, hours), first=first, last=ends_on)
         agreed[mentor_id].append(Commitment(monthly, ends_on))
     return agreed
 
 
 def select_active_mentorings(mentor: Mentor | None) -> Select[UUID, int, date, date]:
-    """Select what mentors have agreed on with companies, and until when."""
+    """Select what mentors have agreed on with companies, from and until when."""
+    hours = Mentoring.hours - func.coalesce(Mentoring.held_when_raised, 0)
+    first = func.coalesce(Mentoring.raised_on, Mentoring.began_on)
     statement = (
-        select(Mentoring.mentor_id, Mentoring.hours, Mentoring.began_on, Cohort.ends_on)
+        select(Mentoring.mentor_id, hours, first, Cohort.ends_on)
         .join(Mentoring.participation)
         .join(Participation.cohort)
         .where(GOES_ON)

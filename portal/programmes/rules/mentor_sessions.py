@@ -13,6 +13,8 @@ from portal.models import MentorSession, SessionWord
 MOST_AT_ONCE = 200
 AHEAD = timedelta(days=366)
 WEEK = timedelta(days=7)
+#: After this, staff do without the answer of one side: it may be gone.
+TIME_TO_ANSWER = timedelta(days=60)
 
 BEGUN = Sentence(N_("This time has begun already. Say what became of it instead."))
 NOT_YET = Sentence(N_("Say what became of it once it has begun."))
@@ -81,8 +83,10 @@ def not_reported(session: MentorSession, *, now: datetime) -> Sentence | None:
 
 
 def not_reported_by_both(session: MentorSession, *, now: datetime) -> Sentence | None:
-    """Refuse to say what counts of a session before both sides have reported on it."""
-    return None if session.mentor_said and session.company_said else NOT_BOTH
+    """Refuse to say what counts of a session while a side has not reported, and has time to."""
+    said = (session.mentor_said, session.company_said)
+    is_late = session.starts_at + TIME_TO_ANSWER <= now
+    return None if all(said) or (is_late and any(said)) else NOT_BOTH
 
 
 def effective_outcome(

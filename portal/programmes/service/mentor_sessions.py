@@ -144,7 +144,7 @@ def book(
 
 def last_day_of(mentoring: Mentoring) -> date | None:
     """Return until when a mentor followed a company, if that is over."""
-    return min(filter(None, (mentoring.ended_on, mentoring.participation.left_on)), default=None)
+    return mentoring.ended_on or mentoring.participation.left_on
 
 
 def why_not_planned(mentoring: Mentoring, *, now: datetime) -> Sentence | None:

@@ -317,12 +317,19 @@ def drop_open(
             give_up(milestone, reason, by_language, actor=actor, now=now)
 
 
-def give_time_after_pause(participation: Participation, *, actor: Actor, now: datetime) -> None:
+def give_time_after_return(participation: Participation, *, actor: Actor, now: datetime) -> None:
+    """Give a company that is back more time within its cohort: reports count no later day."""
+    give_time_after_pause(participation, until=participation.cohort.ends_on, actor=actor, now=now)
+
+
+def give_time_after_pause(
+    participation: Participation, *, until: date = date.max, actor: Actor, now: datetime
+) -> None:
     """Give a company that goes on again a week for what came due while it was paused or out."""
-    soon = today(now=now) + cohort_rules.MILESTONE_NEAR
+    soon = min(today(now=now) + cohort_rules.MILESTONE_NEAR, until)
     waiting = [each for each in participation.milestones if each.state in cohort_rules.EDITABLE]
     for milestone in waiting:
-        if milestone.due_on < today(now=now):
+        if milestone.due_on < today(now=now) <= soon:
             details = earlier_words(milestone, MilestoneWords(title=milestone.title, due_on=soon))
             details |= {"from": milestone.due_on.isoformat(), "to": soon.isoformat()}
             milestone.due_on = soon

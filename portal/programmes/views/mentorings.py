@@ -29,6 +29,17 @@ def match(participation: Participation, form: MatchForm) -> ResponseReturnValue:
     return redirect(url_for(".mentoring", id=mentoring.id))
 
 
+@bp.get("/times/<uuid:id>")
+@sees(on=find_participation)
+def times(participation: Participation) -> ResponseReturnValue:
+    """List the times of a company with all mentors, also those who do not follow it."""
+    return render_template(
+        "programmes/mentors/times.html",
+        participation=participation,
+        sessions=session_queries.sessions_with_any_mentor(participation, actor=current_actor()),
+    )
+
+
 @bp.get("/companies/<uuid:id>")
 @sees(on=queries.mentoring)
 def mentoring(mentoring: Mentoring) -> ResponseReturnValue:

@@ -25,6 +25,7 @@ POST mentors.remove_free              - oo xxx > >ooo> >
 
 GET  mentors.match                    - oo xxx o .ooo. x
 POST mentors.match                    - oo xxx o >ooo> x
+GET  mentors.times                    - oo ... o .ooo. .
 GET  mentors.mentoring                - oo ... . .ooo. .
 GET  mentors.change_terms             - oo xxx x .ooo. x
 POST mentors.change_terms             - oo xxx x >ooo> x
@@ -76,6 +77,7 @@ WAYS = {
     "mentors.match": To(
         values={"id": "{participation}"}, body=TERMS | {"mentor_id": "{free_mentor}"}
     ),
+    "mentors.times": To(values={"id": "{participation}"}),
     "mentors.mentoring": To(values=PAIR),
     "mentors.change_terms": To(values=PAIR, body=TERMS | {"edited_version": "1"}),
     "mentors.end_mentoring": To(values=PAIR),

@@ -1,0 +1,20 @@
+"""A mentoring keeps when its hours were raised: what was added takes the time after that."""
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0115"
+down_revision = "0114"
+branch_labels = None
+depends_on = None
+
+
+def upgrade() -> None:
+    op.add_column("mentoring", sa.Column("raised_on", sa.Date()))
+    op.add_column("mentoring", sa.Column("held_when_raised", sa.Integer()))
+
+
+def downgrade() -> None:
+    with op.batch_alter_table("mentoring") as batch:
+        batch.drop_column("held_when_raised")
+        batch.drop_column("raised_on")
