@@ -3,6 +3,7 @@
 import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import Select, and_, exists, func, select, tuple_
@@ -34,6 +35,7 @@ from portal.models.base import is_one_of
 from portal.platform import tokens
 from portal.platform.mail import is_unreachable
 from portal.platform.names import are_called
+from portal.platform.organisations import ended_in_merge, has_left
 from portal.platform.paging import Order, PageOfRows, page, select_count
 
 #: How many delegates fit in one file, are written to at once, and are counted.
@@ -212,6 +214,15 @@ def current_address(delegate: Delegate) -> str:
     )
     is_read = db.session.scalar(select(in_use)) and not is_unreachable(address)
     return address if is_read else person.email
+
+
+def holder_has_left(delegate: Delegate, *, now: datetime) -> bool:
+    """Tell whether the holder of a place has left its organisation, also after it ended."""
+    person_id, company_id = delegate.person_id, delegate.organisation_id
+    if person_id and company_id and delegate.state not in ACTIVE_STATES:
+        is_gone = has_left(person_id, company_id, now=now)
+        return is_gone and not ended_in_merge(person_id, company_id)
+    return is_given_up(delegate)
 
 
 def is_given_up(delegate: Delegate) -> bool:

@@ -115,6 +115,7 @@ def whole_event(slug: str, *, actor: Actor) -> Event:
         joinedload(Event.contact),
         selectinload(Event.quotas),
         selectinload(Event.tickets).selectinload(TicketType.quotas),
+        selectinload(Event.tickets).joinedload(TicketType.aid_scheme),
         selectinload(Event.tiers),
     )
     return present(db.session.scalar(query.options(*whole)))

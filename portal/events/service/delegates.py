@@ -16,6 +16,7 @@ from portal.events.audit_actions import DelegateAction
 from portal.events.mails import delegates as letters
 from portal.events.queries.delegates import (
     current_address,
+    holder_has_left,
     is_given_up,
     owners_of,
     registered_addresses,
@@ -400,7 +401,7 @@ def reinstate(
         raise NotAllowed
     if delegate.state in ACTIVE_STATES:
         raise Refused(STILL_THERE)
-    if is_given_up(delegate):
+    if holder_has_left(delegate, now=now):
         raise Refused(HAS_LEFT)
     again = Attendee(
         name=delegate.name,

@@ -1,5 +1,8 @@
 """A place at an event that is worth more than its price is aid to the company that gets it."""
 
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import contextmanager
 from datetime import datetime
 from uuid import UUID
 
@@ -7,6 +10,7 @@ from sqlalchemy import ColumnElement, literal, select
 
 from portal.aid.queries.ledger import entries_about, taken_back
 from portal.aid.service import ledger
+from portal.aid.service.ceilings import require_room
 from portal.aid.service.ledger import AidWords
 from portal.aid.service.valuation import AidValue
 from portal.aid.wording import in_both
@@ -14,7 +18,16 @@ from portal.core.errors import Refused
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.core.workflow import Step
 from portal.extensions import db
-from portal.models import Actor, AidKind, Delegate, DelegateState, Organisation, TicketType
+from portal.models import (
+    Actor,
+    AidKind,
+    AidScheme,
+    Delegate,
+    DelegateState,
+    Organisation,
+    Registration,
+    TicketType,
+)
 from portal.platform.cluster import today
 from portal.platform.exchange_rates import KRONER
 
@@ -80,9 +93,32 @@ def grant(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
         return
     names = {"event": Bilingual.of(delegate.event, "title"), "ticket": Bilingual.of(ticket, "name")}
     words = AidWords(scheme=ticket.aid_scheme, purpose=in_both(Sentence(PLACE, names)))
-    try:
+    with advice_on_refusal(actor):
         value = AidValue.of(ticket.aid_ore, KRONER, on=today(now=now))
         ledger.grant(company, value, words, about=delegate, actor=actor, now=now)
+
+
+def grant_all(registration: Registration, *, actor: Actor, now: datetime) -> None:
+    """Grant the aid of all confirmed places or of none: a refusal names what they are together."""
+    places = [each for each in registration.delegates if each.state is DelegateState.CONFIRMED]
+    sums: Counter[AidScheme] = Counter()
+    for ticket in (each.ticket for each in places):
+        if ticket.aid_ore and ticket.aid_scheme:
+            sums[ticket.aid_scheme] += ticket.aid_ore
+    if sums and len(places) > 1 and registration.organisation:
+        with advice_on_refusal(actor):
+            day = today(now=now)
+            values = {scheme: AidValue.of(ore, KRONER, on=day) for scheme, ore in sums.items()}
+            require_room(registration.organisation, values, now=now)
+    for delegate in places:
+        grant(delegate, actor=actor, now=now)
+
+
+@contextmanager
+def advice_on_refusal(actor: Actor) -> Iterator[None]:
+    """Ask a company whose aid is refused to write to the office."""
+    try:
+        yield
     except Refused as refusal:
         if actor.is_staff_of_any:
             raise

@@ -154,9 +154,7 @@ def register(event: Event, wanted: Booking, *, actor: Actor, now: datetime) -> U
     if not staff_decide:
         give_places(registration, waiting, now=now)
     save_registration(registration, wanted.deed, actor=actor, now=now)
-    for delegate in registration.delegates:
-        if delegate.state is DelegateState.CONFIRMED:
-            place_aid.grant(delegate, actor=actor, now=now)
+    place_aid.grant_all(registration, actor=actor, now=now)
     return registration.id
 
 

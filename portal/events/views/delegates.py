@@ -65,7 +65,7 @@ def delegate(delegate: Delegate) -> ResponseReturnValue:
         closed=rules.not_open(delegate.event, now=now),
         moves={move.name for move in DELEGATE.open_to(delegate, actor=actor)},
         active=delegate.state in ACTIVE_STATES,
-        has_left=queries.is_given_up(delegate),
+        has_left=queries.holder_has_left(delegate, now=now),
         may_bind=policy.binds(actor, delegate),
         may_correct=policy.speaks_for(actor, delegate),
         may_run=policy.looks_after(actor, delegate),

@@ -1,0 +1,63 @@
+"""What is said where a place with aid cannot be given, or should not."""
+
+import re
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import Affiliation, AidEntry, ExchangeRate
+from tests.factories import days
+
+pytestmark = pytest.mark.both_databases
+
+
+@pytest.fixture
+def firm(make):
+    firm = make.Organisation()
+    make.AidHistory(organisation_id=firm.id)
+    return firm
+
+
+@pytest.fixture
+def stand(make, session):
+    """A ticket with 20,000 kroner of aid, under a ceiling of 50,000."""
+    rate = {"currency": "EUR", "millionths": 10_000_000, "asked_at": days(0)}
+    session.add(ExchangeRate(quoted_on=days(0).date(), **rate))
+    scheme = make.AidScheme(key="small", name_en="Small aid", ceiling=5_000_00)
+    return make.ticket(make.Event(), 9, aid_ore=20_000_00, aid_scheme=scheme)
+
+
+def test_several_aided_places_are_refused_with_the_room_that_there_is(browser, make, firm, stand):
+    browser.sign_in(make.colleague(firm))
+    answers = {"declares": "y"}
+    for row, name in enumerate(("ola", "liv", "per")):
+        person = {"name": name, "email": f"{name}@example.org", "ticket_id": str(stand.id)}
+        answers |= {f"people-{row}-{key}": value for key, value in person.items()}
+    page = browser.fill("events.register", answers, slug=stand.event.slug, expect=409)
+    said = re.search("has room for.*Write to us", " ".join(page.text.split()))[0]
+    assert "50,000" in said, said
+    assert "It fits from" not in said
+
+
+def test_who_withdrew_and_then_left_is_not_registered_again_for_the_company(
+    browser, session, make, firm, stand
+):
+    kari = make.colleague(firm, "member")
+    place = make.delegate(stand, organisation=firm, person=kari, email=kari.email)
+    browser.sign_in(make.colleague(firm))
+    browser.send("events.withdraw", id=place.id)
+    role = session.scalar(select(Affiliation).filter_by(person_id=kari.id))
+    browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)
+    browser.sign_in(make.staff("events"))
+    browser.fill("events.reinstate", {"declares": "y"}, id=place.id, expect=409)
+    assert session.scalar(select(AidEntry.cents)) is None
+
+
+def test_who_repeats_an_event_is_told_of_a_legal_basis_that_is_not_offered(
+    browser, session, make, stand
+):
+    stand.aid_scheme.archived_at = days(-1)
+    browser.sign_in(make.staff("events"))
+    browser.send("events.duplicate_event", slug=stand.event.slug)
+    draft = browser.open("GET", browser.response.location)
+    assert "not offered any more" in draft.text
