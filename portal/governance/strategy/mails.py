@@ -102,7 +102,8 @@ def why(response: ConsultationResponse) -> Sentence:
 
 def address(response: ConsultationResponse) -> str:
     """Return the URL of a response's page; nobody can open a duplicate's, so the consultation's."""
-    if response.organisation and response.organisation.merged_into_id:
+    giver = response.organisation or response.person
+    if giver and giver.merged_into_id:
         return mail.link(f"/consultations/{response.consultation_id}")
     return mail.link(f"/consultations/responses/{response.id}")
 

@@ -10,6 +10,7 @@ from sqlalchemy import select
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
+from portal.governance.bodies.queries.seats import has_left
 from portal.governance.letters import recipients_among
 from portal.governance.meetings import policy, rules
 from portal.governance.meetings.audit_actions import ResolutionAction
@@ -224,17 +225,22 @@ def decide(
     audit.record(ResolutionAction.DECIDED, procedure, actor=actor, now=now, about=about)
 
 
+def choose_owner(
+    procedure: WrittenProcedure, *, without: Collection[UUID], now: datetime
+) -> UUID | None:
+    """Return who sees to a proposal. If they stepped out or left: its sender, else a leader."""
+    leaders = (each.id for each in people_who_lead(procedure, now=now))
+    in_turn = [procedure.owner_id, procedure.sent_by_id, *leaders]
+    still_here = select(Person.id).where(Person.id.in_(in_turn), ~has_left(now=now))
+    able = set(db.session.scalars(still_here)).difference(without)
+    return next((id for id in in_turn if id in able), None)
+
+
 def words_of(
     procedure: WrittenProcedure, *, adopted: bool, without: Collection[UUID], now: datetime
 ) -> ResolutionWords:
-    """Return the resolution that a proposal became. Only what is adopted is carried out.
-
-    Where whoever was to do so stepped out, it falls to the sender, else to who leads the body.
-    """
-    owner_id = procedure.owner_id
-    if owner_id in without:
-        leaders = (each.id for each in people_who_lead(procedure, now=now))
-        owner_id = next((id for id in (procedure.sent_by_id, *leaders) if id not in without), None)
+    """Return the resolution that a proposal became. Only what is adopted is carried out."""
+    owner_id = procedure.owner_id and choose_owner(procedure, without=without, now=now)
     return ResolutionWords(
         title=procedure.title,
         text=procedure.proposal,

@@ -326,12 +326,14 @@ def into_key(thought: ConsultationAnswer) -> str:
 
 
 def parts() -> list[SelectChoice]:
-    """Return the aims and actions of the newest version as choices."""
-    options = []
-    for aim in queries.parts_to_choose():
-        options.append(SelectChoice(f"{AIM}:{aim.id}", str(localized_text(aim, "title"))))
+    """Return the aims and actions to choose; those of an older version name it."""
+    options, aims = [], queries.parts_to_choose()
+    for aim in aims:
+        version = gettext("Version %(number)s", number=aim.strategy.number)
+        prefix = "" if aim.strategy is aims[0].strategy else f"{version}: "
+        options.append(SelectChoice(f"{AIM}:{aim.id}", f"{prefix}{localized_text(aim, 'title')}"))
         options += [
-            SelectChoice(f"{ACTION}:{each.id}", f"– {localized_text(each, 'title')}")
+            SelectChoice(f"{ACTION}:{each.id}", f"– {prefix}{localized_text(each, 'title')}")
             for each in aim.actions
         ]
     return options

@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, and_, exists, func, or_, select
-from sqlalchemy.orm import joinedload, selectinload
+from sqlalchemy import ColumnElement, Select, exists, func, or_, select
+from sqlalchemy.orm import contains_eager, joinedload, selectinload
 
 from portal.core.errors import present
 from portal.extensions import db
@@ -365,16 +365,17 @@ def strategies_from(consultation: Consultation, *, actor: Actor | None) -> Seque
 def parts_to_choose() -> Sequence[StrategyAim]:
     """Return the aims, with their actions, that a thought can have gone into.
 
-    Those of the newest version: the draft, if there is one.
+    Those of the newest version, and then of the one in force: a draft may have lost to it.
     """
     over = (StrategyState.REPLACED, StrategyState.MISTAKEN)
     newest = select(func.max(Strategy.number)).where(Strategy.state.not_in(over))
+    is_newest = Strategy.number == newest.limit(1).scalar_subquery()
     query = (
         select(StrategyAim)
         .join(StrategyAim.strategy)
-        .where(and_(Strategy.number == newest.limit(1).scalar_subquery()))
-        .options(selectinload(StrategyAim.actions))
-        .order_by(StrategyAim.position, StrategyAim.id)
+        .where(is_newest | (Strategy.state == StrategyState.ADOPTED))
+        .options(selectinload(StrategyAim.actions), contains_eager(StrategyAim.strategy))
+        .order_by(Strategy.number.desc(), StrategyAim.position, StrategyAim.id)
         .limit(MOST_PARTS)
     )
     return db.session.scalars(query).all()

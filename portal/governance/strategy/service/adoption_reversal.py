@@ -10,7 +10,12 @@ from portal.governance.strategy.audit_actions import StrategyAuditAction
 from portal.governance.strategy.queries import strategies as queries
 from portal.governance.strategy.queries.consultations import notified_responses
 from portal.governance.strategy.service import responses
-from portal.governance.strategy.service.strategies import StrategyTerms, copy_aim, next_version
+from portal.governance.strategy.service.strategies import (
+    StrategyTerms,
+    copy_aim,
+    next_version,
+    notify_new_owners,
+)
 from portal.governance.strategy.workflow import STRATEGY
 from portal.models import Actor, Strategy, StrategyState
 from portal.platform import audit
@@ -41,6 +46,7 @@ def take_back_adoption(strategy: Strategy, reason: str, *, actor: Actor, now: da
     if former := queries.last_replaced():
         again = About(step=STRATEGY.undo("replace", former, "adopted", actor=actor))
         audit.record(StrategyAuditAction.RESTORED, former, actor=actor, now=now, about=again)
+        notify_new_owners(strategy, former, actor=actor, now=now)
     for response in notified_responses(strategy):
         responses.correct(response, now=now)
 

@@ -332,13 +332,14 @@ def notify_new_owners(before: Strategy, strategy: Strategy, *, actor: Actor, now
 
 def notify_owners(action: StrategyAction, former_id: UUID, *, actor: Actor, now: datetime) -> None:
     """Tell who answers for an action now, and who did so in the strategy in force."""
-    if action.owner_id not in (former_id, actor.id):
-        mail.queue(mails.handed_over(action, db.session.get_one(Person, action.owner_id)))
+    if action.owner_id == former_id:
+        return
+    still_here = select(Person).where(Person.id != actor.id, ~has_left(now=now))
+    if owner := db.session.scalar(still_here.filter_by(id=action.owner_id)):
+        mail.queue(mails.handed_over(action, owner))
     in_force = action.aim.strategy.state in queries.ONCE_IN_FORCE
-    if in_force and former_id not in (action.owner_id, actor.id):
-        still_here = select(Person).where(Person.id == former_id, ~has_left(now=now))
-        if former := db.session.scalar(still_here):
-            mail.queue_to_notified(mails.taken_over(action, former))
+    if in_force and (former := db.session.scalar(still_here.filter_by(id=former_id))):
+        mail.queue_to_notified(mails.taken_over(action, former))
 
 
 def adopt_first(
