@@ -5,7 +5,18 @@ from collections.abc import Sequence
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import CompoundSelect, Exists, Select, and_, case, exists, func, or_, select
+from sqlalchemy import (
+    ColumnElement,
+    CompoundSelect,
+    Exists,
+    Select,
+    and_,
+    case,
+    exists,
+    func,
+    or_,
+    select,
+)
 from sqlalchemy.orm import aliased
 
 from portal.core.wording import N_
@@ -21,6 +32,7 @@ from portal.models import (
     JoiningState,
     Membership,
     MembershipApplication,
+    MembershipPeriod,
     Offer,
     OfferState,
     Organisation,
@@ -60,6 +72,16 @@ def is_outlasted() -> Exists:
     )
 
 
+def began_after_gap(at: AsOf) -> ColumnElement[bool]:
+    """Return what is true where that other began only after the merged one had run out."""
+    period = MembershipPeriod
+    last = select(func.max(period.to_on)).where(period.membership_id == Membership.id)
+    first = select(func.min(period.from_on)).where(
+        period.membership_id == Other.id, period.from_on <= at.today
+    )
+    return first.correlate(Other).scalar_subquery() > last.correlate(Membership).scalar_subquery()
+
+
 def select_signers(at: AsOf) -> Select[UUID]:
     """Select the companies in a cohort that signed its agreement, there or with their offer."""
     by_offer = select(Offer.application_id).where(
@@ -81,7 +103,7 @@ def agreements(at: AsOf) -> Sequence[tuple[str, Select[UUID | None] | CompoundSe
         Membership.ends_on > at.today,
         and_(
             Membership.end_reason == EndReason.MERGED,
-            ~is_outlasted().where(Other.ends_on <= at.today),
+            ~is_outlasted().where((Other.ends_on <= at.today) | began_after_gap(at)),
         ),
     )
     accepted = (

@@ -199,8 +199,9 @@ CLASH_TEXTS: Mapping[str, str] = {
                        " request to join the one that is kept is made for each."),
     "membership_ends": N_("Both are members. The membership of the one that is kept goes on; the"
                           " other ends today."),
-    "own_membership_ends": N_("The membership of the one that is kept has lapsed or is ending. It"
-                              " ends today, and that of the other goes on, with its number."),
+    "own_membership_ends": N_("The membership of the one that is kept has lapsed or is ending, or"
+                              " is not renewed. It ends today, and that of the other goes on, with"
+                              " its number."),
     "registrations_join": N_("“%(event)s”: both are registered. It becomes one registration with"
                              " all of their people."),
     "registrations_beside": N_("“%(event)s”: both are registered. The one that is kept has two"

@@ -16,6 +16,7 @@ from portal.members.accounts.rules import display
 from portal.members.audit_actions import MemberAction
 from portal.members.memberships.policy import changes_invoices
 from portal.members.memberships.queries import terms
+from portal.members.memberships.rules.periods import changes_on, known_at
 from portal.members.organisations.queries.organisations import next_membership
 from portal.members.organisations.rules import memberships
 from portal.members.organisations.rules.memberships import AFTER_END, OUTSIDE, SAME_TIER, TOO_LATE
@@ -31,6 +32,9 @@ from portal.models import (
     MembershipTier,
     Organisation,
     RenewalLine,
+    TierRequest,
+    TierRequestState,
+    TierRequestTakes,
 )
 from portal.platform import audit, cluster, counters
 from portal.platform.audit import About
@@ -222,14 +226,40 @@ def take_back_period(
     if last is None or last.id != period_id:
         raise Refused(NOT_LAST)
     record(MemberAction.PERIOD_TAKEN_BACK, membership, tier=last.tier, actor=actor, now=now)
+    forget_quotes(last)
     db.session.delete(last)
-    of_period = RenewalLine.membership_id == membership.id, RenewalLine.from_on == last.from_on
-    # A period that is entered in its place is not billed at the price that the run named.
-    db.session.execute(update(RenewalLine).where(*of_period).values(price_ore=None, vat_code=None))
     db.session.flush()
     db.session.expire(membership, ["periods"])
     if not membership.periods and membership.agreement_on is None:
         remove_if_unused(membership)
+    elif membership.periods and membership.ends_on == last.to_on:
+        shorten_notice(membership)
+
+
+def forget_quotes(period: MembershipPeriod) -> None:
+    """Clear the prices that were named for a period: they do not hold for one in its place."""
+    line = update(RenewalLine).filter_by(membership_id=period.membership_id, from_on=period.from_on)
+    db.session.execute(line.values(price_ore=None, vat_code=None))
+    granted = select(TierRequest).filter_by(
+        membership_id=period.membership_id,
+        state=TierRequestState.GRANTED,
+        takes=TierRequestTakes.NEXT_PERIOD,
+    )
+    for request in db.session.scalars(granted).all():
+        known = known_at(period.membership.periods, request.created_at)
+        asked_on = cluster.today(now=request.created_at)
+        if changes_on(known, today=asked_on, grace=cluster.grace()) >= period.from_on:
+            request.price_ore = None
+
+
+def shorten_notice(membership: Membership) -> None:
+    """Work out anew when a member's notice takes effect, by the periods that are left."""
+    given_on, ends_on = membership.notice_given_on, membership.ends_on
+    if given_on and ends_on:
+        anew = memberships.resignation_takes_effect(
+            membership.periods, given_on, terms=terms.terms()
+        )
+        membership.ends_on = min(ends_on, anew)
 
 
 def remove_if_unused(membership: Membership) -> None:
