@@ -13,6 +13,7 @@ from sqlalchemy import (
     and_,
     case,
     exists,
+    extract,
     func,
     or_,
     select,
@@ -73,13 +74,16 @@ def is_outlasted() -> Exists:
 
 
 def began_after_gap(at: AsOf) -> ColumnElement[bool]:
-    """Return what is true where that other began only after the merged one had run out."""
+    """Return what is true where that other began only after the merged one had lapsed."""
     period = MembershipPeriod
-    last = select(func.max(period.to_on)).where(period.membership_id == Membership.id)
-    first = select(func.min(period.from_on)).where(
+    last = select(extract("epoch", func.max(period.to_on))).where(
+        period.membership_id == Membership.id
+    )
+    first = select(extract("epoch", func.min(period.from_on))).where(
         period.membership_id == Other.id, period.from_on <= at.today
     )
-    return first.correlate(Other).scalar_subquery() > last.correlate(Membership).scalar_subquery()
+    gap = first.correlate(Other).scalar_subquery() - last.correlate(Membership).scalar_subquery()
+    return gap > (at.today - at.grace_since).total_seconds()
 
 
 def select_signers(at: AsOf) -> Select[UUID]:

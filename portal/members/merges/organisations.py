@@ -185,15 +185,11 @@ def latest_memberships(*both: Organisation, day: date) -> list[Membership]:
 def second_membership(survivor: Organisation, duplicate: Organisation) -> Membership | None:
     """Return the membership that ends where both have one.
 
-    That is the duplicate's, unless the survivor's has lapsed, ends sooner, or alone is not renewed.
+    That is the duplicate's, unless the survivor's has lapsed or ends sooner.
     """
     day = today(now=clock.now())
     both = latest_memberships(duplicate, survivor, day=day)
-    if len(both) <= 1:
-        return None
-    newest_year = max((each.year_from_on for row in both for each in row.periods), default=day)
-    renewed = [row for row in both if any(each.to_on > newest_year for each in row.periods)]
-    return min(both, key=lambda row: (lasts_until(row, day), row in renewed))
+    return min(both, key=lambda row: lasts_until(row, day)) if len(both) > 1 else None
 
 
 def membership_ending(

@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any, TypeVar
 
 from sqlalchemy import Select, func, select
@@ -30,6 +30,8 @@ from portal.members.merges.votes import select_lapsing_votes
 from portal.models import (
     AffiliationRole,
     Application,
+    Membership,
+    MembershipPeriod,
     MergeRecord,
     Organisation,
     Participation,
@@ -151,6 +153,16 @@ def clashes_of_memberships(
         else:
             is_own = membership.organisation_id == survivor.id
             yield {"what": "own_membership_ends" if is_own else "membership_ends"}
+            if outlasts_other(membership, duplicate if is_own else survivor, day=day):
+                yield {"what": "renewal_stays"}
+
+
+def outlasts_other(ending: Membership, other: Organisation, *, day: date) -> bool:
+    """Tell whether a membership has days to come for which another organisation has no period."""
+    theirs = select(func.max(MembershipPeriod.to_on)).join(MembershipPeriod.membership)
+    covered = db.session.scalar(theirs.where(Membership.organisation_id == other.id)) or day
+    last = max((each.to_on for each in ending.periods), default=day)
+    return min(last, ending.ends_on or last) > max(day, covered)
 
 
 def moving_rows(row: MergeRecord) -> dict[tuple[str, ReferenceRule], int]:
@@ -199,9 +211,10 @@ CLASH_TEXTS: Mapping[str, str] = {
                        " request to join the one that is kept is made for each."),
     "membership_ends": N_("Both are members. The membership of the one that is kept goes on; the"
                           " other ends today."),
-    "own_membership_ends": N_("The membership of the one that is kept has lapsed or is ending, or"
-                              " is not renewed. It ends today, and that of the other goes on, with"
-                              " its number."),
+    "own_membership_ends": N_("The membership of the one that is kept has lapsed or is ending. It"
+                              " ends today, and that of the other goes on, with its number."),
+    "renewal_stays": N_("The membership that ends runs longer than the one that goes on. That time"
+                        " does not come along: renew by hand afterwards, or the member lapses."),
     "registrations_join": N_("“%(event)s”: both are registered. It becomes one registration with"
                              " all of their people."),
     "registrations_beside": N_("“%(event)s”: both are registered. The one that is kept has two"

@@ -232,8 +232,6 @@ def take_back_period(
     db.session.expire(membership, ["periods"])
     if not membership.periods and membership.agreement_on is None:
         remove_if_unused(membership)
-    elif membership.periods and membership.ends_on == last.to_on:
-        shorten_notice(membership)
 
 
 def forget_quotes(period: MembershipPeriod) -> None:
@@ -250,16 +248,6 @@ def forget_quotes(period: MembershipPeriod) -> None:
         asked_on = cluster.today(now=request.created_at)
         if changes_on(known, today=asked_on, grace=cluster.grace()) >= period.from_on:
             request.price_ore = None
-
-
-def shorten_notice(membership: Membership) -> None:
-    """Work out anew when a member's notice takes effect, by the periods that are left."""
-    given_on, ends_on = membership.notice_given_on, membership.ends_on
-    if given_on and ends_on:
-        anew = memberships.resignation_takes_effect(
-            membership.periods, given_on, terms=terms.terms()
-        )
-        membership.ends_on = min(ends_on, anew)
 
 
 def remove_if_unused(membership: Membership) -> None:

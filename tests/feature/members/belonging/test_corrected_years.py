@@ -76,16 +76,7 @@ def prices(browser, row):
     return {each.text: each.find_next("dd").text.split()[1] for each in labels}
 
 
-@pytest.mark.parametrize("day", ["2026-12-15", "2027-01-20"])
-def test_a_merge_keeps_the_year_that_only_one_was_renewed_for(browser, member, merge, go, day):
-    kept, lost = member(YEAR).organisation, member(YEAR, NEXT_YEAR).organisation
-    go(day)
-    merge(lost, kept)
-    go("2027-03-15")
-    assert "Active" in browser.get("members.membership", slug=kept.slug).select_one(".stats").text
-
-
-def test_who_gave_notice_is_not_renewed_for_the_period_that_was_taken_back(
+def test_who_takes_a_period_back_under_notice_is_told_how_to_let_the_member_go(
     browser, member, go, run, look_up
 ):
     where = {"slug": member(YEAR).organisation.slug}
@@ -94,6 +85,8 @@ def test_who_gave_notice_is_not_renewed_for_the_period_that_was_taken_back(
     go("2027-01-05")
     browser.fill("members.resign", {"why": "We wanted no other year.", "sure": "y"}, **where)
     browser.press("members.membership", "Take the last period back", **where)
+    assert "The notice keeps its last day" in browser.get("members.membership", **where).text
+    browser.fill("members.end_membership", {"ends_on": "2027-01-05", "reason": "resigned"}, **where)
     go("2027-01-20")
     assert "Renew 1 member" not in browser.get("members.renewal_run", id=look_up()).main.text
 
@@ -153,3 +146,22 @@ def test_a_merge_revives_no_proof_of_a_membership_that_lapsed_long_ago(
     assert "project: 0 of 1" in formula()
     merge(new.organisation, old.organisation)
     assert "project: 0 of 1" in formula()
+
+
+def test_a_merge_in_the_days_of_grace_keeps_the_proof(browser, make, member, merge, work, go):
+    go("2027-01-20")
+    indicator = make.Indicator(calculation="committed_share")
+    lost, kept = member(YEAR, agreement_on=date(2026, 1, 1)), member(("2027-01-10", "2028-01-01"))
+    merge(lost.organisation, kept.organisation)
+    browser.send("label.read")
+    work()
+    assert "project: 1 of 1" in browser.get("label.indicator", id=indicator.id).main.text
+
+
+@pytest.mark.parametrize("more", [(), (NEXT_YEAR,)])
+def test_a_merge_says_that_a_renewed_year_does_not_come_along(browser, member, more):
+    kept, lost = member(YEAR).organisation, member(YEAR, *more).organisation
+    answers = {"called": kept.slug, "reason": "The same company.", "took_over": "y"}
+    browser.fill("members.merge_organisation", answers, slug=lost.slug)
+    preview = browser.open("GET", browser.response.location)
+    assert ("renew by hand afterwards" in preview.text) is bool(more)
