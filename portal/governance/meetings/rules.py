@@ -124,11 +124,11 @@ def vote_by_seat(seats: Sequence[BodySeat]) -> dict[UUID, UUID]:
     """
     votes = {seat.id: seat.deputy_of_id or seat.id for seat in seats}
     members = [seat for seat in seats if seat.votes and seat.deputy_of_id is None]
-    for gone in members:
-        for seat in members:
-            if seat.starts_at == gone.ends_at and votes[seat.id] == seat.id:
-                votes |= {id: gone.id for id, vote in votes.items() if vote == seat.id}
-                break
+    ends = sorted(((seat.ends_at, seat.id) for seat in members if seat.ends_at), reverse=True)
+    for ends_at, gone_id in ends:
+        later = [s for s in members if s.starts_at >= ends_at and votes[s.id] == s.id]
+        if successor := min(later, key=lambda seat: seat.starts_at, default=None):
+            votes |= {id: gone_id for id, vote in votes.items() if vote == successor.id}
     return votes
 
 
@@ -138,13 +138,14 @@ def count_quorum(
     *,
     percent: int,
     without: Collection[UUID] = (),
+    vote_of: Mapping[UUID, UUID] | None = None,
 ) -> Quorum:
     """Count the votes present: one for each seat whose holder or deputy attends.
 
     `without` are the people who stepped out. Their seats do not count, neither there nor missing,
-    unless a deputy is there to vote instead.
+    unless a deputy is there to vote instead. `vote_of` is needed where seats changed hands.
     """
-    vote_of = vote_by_seat(seats)
+    vote_of = vote_of or {seat.id: seat.deputy_of_id or seat.id for seat in seats}
     there = {
         vote_of[seat.id]
         for seat in seats
@@ -177,11 +178,13 @@ def quorum_of(
     meeting: BodyMeeting, places: Sequence[MeetingSeat], *, without: Collection[UUID] = ()
 ) -> Quorum:
     """Count the votes at a meeting, perhaps without those who stepped out of an item."""
+    seats = [place.seat for place in places]
     return count_quorum(
-        [place.seat for place in places],
+        seats,
         {place.seat.id: place.presence for place in places if place.presence},
         percent=meeting.quorum_percent,
         without=without,
+        vote_of=vote_by_seat(seats),
     )
 
 

@@ -5,7 +5,7 @@ import re
 import pytest
 from sqlalchemy import select
 
-from portal.models import OutgoingMail, Strategy, WrittenProcedure
+from portal.models import OutgoingMail, Resolution, Strategy, WrittenProcedure
 from portal.platform import jobs
 from tests.factories.base import days
 from tests.feature.governance.meetings.test_written_procedures import answer, proposal
@@ -106,3 +106,17 @@ def test_who_has_left_is_not_told_that_an_action_goes_back_to_them(office, sessi
     adopt(office, make, wrong)
     office.fill("governance.take_back_adoption", MISTAKE, id=wrong.id)
     assert letters_to(session, gone) == []
+
+
+def test_who_left_the_board_but_sits_in_a_group_reads_no_resolution(office, session, make):
+    board = make.Body(slug="board", audience="body")
+    chair, gone = make.BodySeat(body=board, role="chair"), make.BodySeat(body=board)
+    make.BodySeat(body=make.Body(kind="working_group"), person=gone.person)
+    asked = proposal(owner_id=str(gone.person_id), audience="body")
+    office.fill("governance.propose_in_writing", asked, slug="board")
+    office.send("governance.end_seat", id=gone.id)
+    procedure = session.scalars(select(WrittenProcedure)).one()
+    answer(office, chair.person, procedure, "yes")
+    office.press("governance.procedure", "Count the answers", id=procedure.id)
+    office.sign_in(gone.person)
+    office.get("governance.resolution", id=session.scalar(select(Resolution.id)), expect=404)

@@ -108,7 +108,7 @@ def require_one_successor(seat: BodySeat, person: Person, term: Term) -> None:
 
 def require_vote_kept(seat: BodySeat, person: Person, term: Term) -> None:
     """Refuse a successor's first day on which the seat's holder took part in a resolution."""
-    if person.id == seat.person_id or not seat.votes:
+    if person.id == seat.person_id or not seat.votes or term.starts_at <= seat.starts_at:
         return
     resolved = (
         select(Resolution.id)

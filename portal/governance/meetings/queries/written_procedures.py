@@ -16,6 +16,8 @@ from portal.models import (
     Body,
     BodySeat,
     Person,
+    StaffGrant,
+    StaffRole,
     StoredFile,
     WrittenAnswer,
     WrittenChoice,
@@ -23,6 +25,8 @@ from portal.models import (
     WrittenState,
     seat_counts,
 )
+from portal.models.members.people import is_notified
+from portal.platform.auth.roles import in_force
 
 #: So many stand on the page of a body's meetings, and so many when all are asked for.
 MOST, ALL = 10, 2_000
@@ -115,6 +119,17 @@ def counted_seats(of: WrittenProcedure) -> Sequence[UUID] | None:
     )
     details = db.session.scalar(query.limit(1)) or {}
     return [UUID(id) for id in details["seats"]] if "seats" in details else None
+
+
+def reader_ids(of: Body, *, now: datetime) -> set[UUID]:
+    """Return who reads what a body resolves, without having a task of it: it and the office."""
+    sit = select(BodySeat.person_id).where(BodySeat.body_id == of.id, *seat_counts(now=now))
+    office = select(StaffGrant.person_id).where(
+        StaffGrant.role.in_((StaffRole.MEMBERSHIP, StaffRole.ADMINISTRATOR)),
+        *in_force(StaffGrant, now=now),
+    )
+    readers = select(Person.id).where(Person.id.in_(sit.union(office)), *is_notified())
+    return set(db.session.scalars(readers))
 
 
 def people(of: Body, *, now: datetime) -> Sequence[Person]:

@@ -130,7 +130,7 @@ def resolve(
     on = language.day_of(item.meeting.starts_at, language.zone())
     require_earlier(replaces, than=on)
     check_follow_up(words, decided_on=on)
-    require_voters(there.seats, votes)
+    require_voters(there.seats, votes, among=there.all_seats)
     resolution = Resolution(id=key, item_id=item.id, decided_on=on)
     write(resolution, item.meeting.body, words, replaces=replaces, actor=actor, now=now)
     for vote in votes:
@@ -147,10 +147,12 @@ def require_earlier(old: Resolution | None, *, than: date) -> None:
         raise Mistake("replaces_id", CAME_LATER)
 
 
-def require_voters(seats: Sequence[BodySeat], votes: Sequence[NamedVote]) -> None:
+def require_voters(
+    seats: Sequence[BodySeat], votes: Sequence[NamedVote], *, among: Sequence[BodySeat] = ()
+) -> None:
     """Refuse the vote of somebody who was not there or had none, and a second one for a seat."""
     voters = {seat.id: seat for seat in seats}
-    vote_of = vote_by_seat(seats)
+    vote_of = vote_by_seat(among or seats)
     voted_for: dict[UUID, BodySeat] = {}
     for vote in votes:
         seat = voters.get(vote.seat_id)

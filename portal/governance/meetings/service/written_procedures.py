@@ -10,7 +10,6 @@ from sqlalchemy import select
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.governance.bodies.queries.seats import has_left
 from portal.governance.letters import recipients_among
 from portal.governance.meetings import policy, rules
 from portal.governance.meetings.audit_actions import ResolutionAction
@@ -231,8 +230,7 @@ def choose_owner(
     """Return who sees to a proposal. If they stepped out or left: its sender, else a leader."""
     leaders = (each.id for each in people_who_lead(procedure, now=now))
     in_turn = [procedure.owner_id, procedure.sent_by_id, *leaders]
-    still_here = select(Person.id).where(Person.id.in_(in_turn), ~has_left(now=now))
-    able = set(db.session.scalars(still_here)).difference(without)
+    able = queries.reader_ids(procedure.body, now=now).difference(without)
     return next((id for id in in_turn if id in able), None)
 
 

@@ -333,3 +333,40 @@ def test_a_seat_that_changes_hands_in_a_meeting_is_one_vote(
     assert len(there) == 3 + holder_came
     browser.fill("governance.meeting_attendance", {"there": there}, id=meeting.id)
     assert present(browser, meeting) == "3 of 3"
+
+
+def test_a_wrong_successor_is_corrected_from_the_same_first_day(
+    browser, session, make, board, seat, liv, on
+):
+    meeting, namesake = meet(make, board, 5), make.Person(name="Liv Aas")
+    first = {"starts_on": "2027-03-05"}
+    browser.fill("governance.hand_on_seat", first | {"email": namesake.email}, id=seat.id)
+    on(march(6))
+    note_all(browser, meeting)
+    make.Resolution(body=board, item=meeting.items[0])
+    wrong = latest_seat(session, namesake)
+    browser.fill("governance.hand_on_seat", first | {"email": liv.email}, id=wrong.id)
+
+
+def test_deputy_and_successor_do_not_both_vote(browser, session, make, board, seat, liv, on):
+    deputy, meeting = make.BodySeat(body=board, deputy_of=seat), meet(make, board, 5)
+    on(march(5, 13))
+    browser.fill("governance.hand_on_seat", {"email": liv.email}, id=seat.id)
+    boxes = browser.get("governance.meeting_attendance", id=meeting.id).select("[name=there]")
+    there = [box["value"] for box in boxes if box["value"] != str(seat.id)]
+    browser.fill("governance.meeting_attendance", {"there": there}, id=meeting.id)
+    votes = {f"vote_{each.id.hex}": "no" for each in (deputy, latest_seat(session, liv))}
+    words = {"outcome": "rejected", "title": "Loan", "text": "We borrow."}
+    browser.fill("governance.resolve", words | votes, id=meeting.items[0].id, expect=422)
+
+
+def test_a_seat_that_is_ended_and_filled_in_a_meeting_is_one_vote(
+    browser, make, board, seat, liv, on
+):
+    meeting = meet(make, board, 5)
+    on(march(5, 13))
+    browser.send("governance.end_seat", id=seat.id)
+    on(march(5, 14))
+    browser.fill("governance.appoint", {"email": liv.email}, slug="styret")
+    note_all(browser, meeting)
+    assert present(browser, meeting) == "3 of 3"
