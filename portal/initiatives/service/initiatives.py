@@ -241,15 +241,20 @@ def partner_key(partner: InitiativePartner) -> UUID | str:
     return partner.organisation.id if partner.organisation else organisation_key(partner.name)
 
 
+def pass_contracts_on(former: InitiativePartner, *, today: date) -> None:
+    """Move the running contracts of a partner that left to the role that it has now, if any."""
+    others = select(InitiativePartner).filter_by(initiative_id=former.initiative_id, left_on=None)
+    for other in db.session.scalars(others.order_by(InitiativePartner.id)).all():
+        if is_same(former, other):
+            continue_contracts(other, today=today)
+
+
 def end_partner(partner: InitiativePartner, *, actor: Actor, now: datetime) -> None:
     """Let a partner leave; its contracts stay, and go on where it stays in another role."""
     if partner.left_on:
         return
     partner.left_on = today(now=now)
-    others = select(InitiativePartner).filter_by(initiative_id=partner.initiative_id, left_on=None)
-    for other in db.session.scalars(others.order_by(InitiativePartner.id)).all():
-        if is_same(partner, other):
-            continue_contracts(other, today=partner.left_on)
+    pass_contracts_on(partner, today=partner.left_on)
     about = audit.About(organisation_id=partner.organisation_id, note=partner.display_name)
     audit.record(
         InitiativeAction.PARTNER_LEFT, partner.initiative, actor=actor, now=now, about=about
@@ -285,6 +290,8 @@ def edit_contract(
     if contract.accepted and terms.ends_on > contract.ends_on:  # that was said of the former end
         terms = replace(terms, accepted=False)
     write_contract(contract, terms, actor=actor)
+    if contract.partner.left_on:
+        pass_contracts_on(contract.partner, today=today(now=now))
     about = audit.About(note=terms.title, internal=True)
     audit.record(
         InitiativeAction.CONTRACT_EDITED, contract.partner.initiative, actor=actor, now=now,

@@ -97,7 +97,7 @@ def statement(spans: Sequence[Span], today: date) -> Any:
         select_yearly_counts("programmes", company, began)
         .join_from(Participation, Participation.organisation)
         .join(Participation.cohort)
-        .where(*has_begun()),
+        .where(*has_begun(), first_day_in_cohort() <= today),
         select_yearly_counts("fairs", Event.id, took_place),
         select_yearly_counts("companies_at_fairs", company, came)
         .join_from(Registration, Registration.organisation)

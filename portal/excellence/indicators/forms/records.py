@@ -143,6 +143,16 @@ class EditDocumentForm(Edited, DocumentFields):
         ]
         keep_choice(self.code, self.document.code, self.document.code)
 
+    def validate_file(self, _field: Field) -> None:
+        """Require a file with a new link and a later day: experts would get the old one as new."""
+        before, due_on = self.document, self.due_on.data
+        is_later = before.due_on and (due_on is None or due_on > before.due_on)
+        is_new_link = self.url.data not in ("", before.url)
+        if before.file_id and is_new_link and is_later and not self.file.upload:
+            raise ValidationError(
+                _("Choose the new file, too. The experts get no links, and would get the old file.")
+            )
+
     def validate_due_on(self, field: Field) -> None:
         """Require a new date with a new file or link: the stored one was for the old."""
         before, is_near = self.document, field.data and field.data <= today() + AHEAD

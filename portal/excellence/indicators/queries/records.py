@@ -69,7 +69,9 @@ def team() -> Sequence[OfficePost]:
     query = select(OfficePost).options(
         joinedload(OfficePost.person), selectinload(OfficePost.trainings)
     )
-    present_first = query.order_by(OfficePost.to_on.is_not(None), OfficePost.from_on, OfficePost.id)
+    present_first = query.order_by(
+        OfficePost.to_on.desc().nulls_first(), OfficePost.from_on, OfficePost.id
+    )
     return db.session.scalars(present_first.limit(MOST)).all()
 
 
