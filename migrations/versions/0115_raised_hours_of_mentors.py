@@ -11,10 +11,8 @@ depends_on = None
 
 def upgrade() -> None:
     op.add_column("mentoring", sa.Column("raised_on", sa.Date()))
-    op.add_column("mentoring", sa.Column("held_when_raised", sa.Integer()))
 
 
 def downgrade() -> None:
     with op.batch_alter_table("mentoring") as batch:
-        batch.drop_column("held_when_raised")
         batch.drop_column("raised_on")

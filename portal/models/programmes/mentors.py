@@ -125,9 +125,8 @@ class Mentoring(Row):
     hours: Mapped[int]
     began_on: Mapped[date]
     ended_on: Mapped[date | None]
-    #: When more hours were last agreed, and how many were held by then: the rest lie after it.
+    #: When more hours were last agreed: those that were not held by then lie after it.
     raised_on: Mapped[date | None]
-    held_when_raised: Mapped[int | None]
 
     participation: Mapped[Participation] = relationship()
     mentor: Mapped[Mentor] = relationship()

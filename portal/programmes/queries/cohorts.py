@@ -363,6 +363,16 @@ def lock_unsigned_places(cohort: Cohort) -> Sequence[Participation]:
     return db.session.scalars(locked).all()
 
 
+def is_being_assessed(participation: Participation) -> bool:
+    """Tell whether a company in a cohort has an application for it that awaits a decision."""
+    undecided = exists().where(
+        Application.call.has(Call.cohort_id == participation.cohort_id),
+        Application.organisation_id == participation.organisation_id,
+        Application.state.in_((ApplicationState.SUBMITTED, ApplicationState.IN_REVIEW)),
+    )
+    return bool(db.session.scalar(select(undecided)))
+
+
 def has_open_offer(cohort_id: UUID, organisation_id: UUID) -> bool:
     """Tell whether a place in a cohort is held for a company until it answers."""
     return organisation_id in db.session.scalars(select_offered_companies(cohort_id)).all()

@@ -48,7 +48,12 @@ DISPUTED = and_(
     MentorSession.company_said.is_not(None),
     or_(MentorSession.mentor_confirmed_at.is_(None), MentorSession.company_confirmed_at.is_(None)),
 )
-TAKES_TIME = MentorSession.state.not_in((SessionState.CANCELLED, SessionState.MISSED)) | DISPUTED
+#: A time is free again once the mentor says, unopposed, that they did not meet.
+TAKES_TIME = (MentorSession.state != SessionState.CANCELLED) & or_(
+    MentorSession.state != SessionState.MISSED,
+    MentorSession.mentor_confirmed_at.is_(None),
+    DISPUTED,
+)
 
 
 def with_both_sides() -> Sequence[ORMOption]:

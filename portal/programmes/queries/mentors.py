@@ -39,6 +39,7 @@ from portal.models import (
     mentor_tag,
     organisation_tag,
 )
+from portal.platform import cluster
 from portal.programmes.rules.cohorts import PRESENT
 from portal.programmes.rules.mentors import Commitment, monthly_hours
 
@@ -138,7 +139,14 @@ def commitments(
 
 def select_active_mentorings(mentor: Mentor | None) -> Select[UUID, int, date, date]:
     """Select what mentors have agreed on with companies, from and until when."""
-    hours = Mentoring.hours - func.coalesce(Mentoring.held_when_raised, 0)
+    held_before = select(func.coalesce(func.sum(MentorSession.minutes), 0)).where(
+        Mentoring.raised_on.is_not(None),
+        MentorSession.participation_id == Mentoring.participation_id,
+        MentorSession.mentor_id == Mentoring.mentor_id,
+        MentorSession.state == SessionState.HELD,
+        cluster.day_of(MentorSession.starts_at).between(Mentoring.began_on, Mentoring.raised_on),
+    )
+    hours = Mentoring.hours - held_before.scalar_subquery() // 60
     first = func.coalesce(Mentoring.raised_on, Mentoring.began_on)
     statement = (
         select(Mentoring.mentor_id, hours, first, Cohort.ends_on)

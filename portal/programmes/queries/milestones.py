@@ -115,10 +115,17 @@ def milestone_to_move(id: UUID, move: str, *, actor: Actor) -> MilestoneMove:
 def milestones_to_miss(*, now: datetime) -> Sequence[UUID]:
     """Return the milestones whose day and the week after it are past, for jobs."""
     past = cluster.today(now=now) - MISSED_AFTER
+    # One that comes back after its cohort's last day keeps its day, and has its week all the same.
+    just_back = exists().where(
+        AuditEvent.subject_type == Milestone.__tablename__,
+        AuditEvent.subject_id == Milestone.id,
+        AuditEvent.action == CohortAction.MILESTONE_REOPENED.value,
+        AuditEvent.at > now - MISSED_AFTER,
+    )
     statement = (
         select(Milestone.id)
         .join(Milestone.participation)
-        .where(Milestone.state.in_(EDITABLE), Milestone.due_on < past)
+        .where(Milestone.state.in_(EDITABLE), Milestone.due_on < past, ~just_back)
         .where(Participation.state.in_(AT_WORK))
     )
     return db.session.scalars(

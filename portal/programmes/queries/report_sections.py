@@ -9,7 +9,7 @@ from typing import Any
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import ColumnElement, and_, exists, func, or_, select
+from sqlalchemy import ColumnElement, and_, case, exists, func, literal, or_, select
 from sqlalchemy.orm import aliased
 
 from portal.aid.queries.accounts import has_no_aid
@@ -101,10 +101,14 @@ def write_day(moment: datetime) -> str:
 def selection(programme: Programme, period: Period) -> ReportSection:
     """Return the applications that were sent, and what became of them."""
     first, after = period.instants
+    # Whoever leaves a cohort by withdrawing the application had accepted a place all the same.
+    left = (Application.state == ApplicationState.WITHDRAWN) & Application.participation.has()
+    accepted = literal(ApplicationState.ACCEPTED, Application.state.type)
+    state = case((left, accepted), else_=Application.state).label("state")
     applications = db.session.execute(
         select(
             Application.id, Application.reference, Application.applicant_name,
-            Application.submitted_at, Application.state, COMPANY_ID,
+            Application.submitted_at, state, COMPANY_ID,
         )
         .join(Application.call)
         .join(Application.organisation)

@@ -31,7 +31,7 @@ NEXT: dict[S, str] = {
     S.UNSUCCESSFUL: N_("You were not given a place this time. Below is what we want to tell you."),
     S.INELIGIBLE: N_("The application does not meet the terms of this call. Below is why."),
     S.DECLINED: N_("You declined the place that you were offered. There is nothing more to do."),
-    S.OFFER_LAPSED: N_("The offer was not signed in time, and the place went to somebody else."),
+    S.OFFER_LAPSED: N_("The offer was not signed in time, and has expired."),
     S.WITHDRAWN: N_("This application is withdrawn. There is nothing more to do."),
     S.PLACED_OTHERWISE: N_(
         "You have a place in this cohort through another application. There is nothing more to do."

@@ -72,7 +72,7 @@ def already_begun(session: MentorSession, *, now: datetime) -> Sentence | None:
 def relied_on(session: MentorSession, *, now: datetime) -> Sentence | None:
     """Say that a reported time stays, unless the mentor alone wrote it down afterwards."""
     is_relied_on = session.company_said or session.planned_at or already_begun(session, now=now)
-    return STAYS if is_relied_on else None
+    return STAYS if is_relied_on or is_confirmed(session) else None
 
 
 def not_reported(session: MentorSession, *, now: datetime) -> Sentence | None:

@@ -93,17 +93,13 @@ def require_free_hours(mentor: Mentor, terms: Terms, *, first: date, last: date)
         raise Mistake("hours", Sentence(ONE_HOUR_FREE if fit == 1 else TOO_MUCH, values))
 
 
-def hours_held(mentoring: Mentoring) -> int:
-    """Return the whole hours that were held, by the word of one side or both."""
-    spent = minutes_spent([mentoring])[mentoring.id]
-    return (spent.used + spent.unconfirmed) // 60
-
-
 def require_room_for_more(mentoring: Mentoring, terms: Terms, *, now: datetime) -> None:
     """Refuse more hours in all than were held and are free from today, unless that is meant."""
     mentor, last = mentoring.mentor, mentoring.participation.cohort.ends_on
     others = mentor_queries.commitments(mentor, but=mentoring)[mentor.id]
-    most = hours_held(mentoring) + rules.free_hours(mentor, others, first=today(now=now), last=last)
+    spent = minutes_spent([mentoring])[mentoring.id]
+    held = (spent.used + spent.unconfirmed) // 60
+    most = held + rules.free_hours(mentor, others, first=today(now=now), last=last)
     if terms.hours > most and not terms.beyond:
         values = {"mentor": mentor.person.name, "hours": max(most, mentoring.hours), "day": last}
         raise Mistake("hours", Sentence(AT_MOST, values))
@@ -126,7 +122,7 @@ def change(
         raise Refused(reason)
     if terms.hours > mentoring.hours:
         require_room_for_more(mentoring, terms, now=now)
-        mentoring.raised_on, mentoring.held_when_raised = today(now=now), hours_held(mentoring)
+        mentoring.raised_on = today(now=now)
     mentoring.goal, mentoring.hours = terms.goal, terms.hours
     record(MentorAction.CHANGED, mentoring, actor=actor, now=now)
 

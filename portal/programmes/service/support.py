@@ -28,7 +28,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.cluster import today
-from portal.platform.exchange_rates import KRONER
+from portal.platform.exchange_rates import EURO, KRONER, latest_rates
 from portal.platform.locks import lock
 from portal.platform.reminders import was_reminded
 from portal.programmes import policy
@@ -332,7 +332,17 @@ def replace_agreement(place: Participation, agreement: Agreement, *, now: dateti
         # What does not fit is told when they sign; until then, the room that was held stays so.
         with suppress(Refused), db.session.begin_nested():
             ledger.release(place)
-            hold_until_signed(place, now=now)
+            hold_at_last_rate(place, agreement, now=now)
+
+
+def hold_at_last_rate(place: Participation, agreement: Agreement, *, now: datetime) -> None:
+    """Hold room for a changed package, also in a week without a rate: signing values it anew."""
+    last = next((rate for rate in latest_rates() if rate.currency == EURO), None)
+    for scheme, amount in worth_by_scheme(agreement).items():
+        value = AidValue.at_rate(amount, KRONER, last or euro_rate(today(now=now)))
+        ledger.hold_aid(
+            place.organisation, scheme, value, about=place, needs_history=False, now=now
+        )
 
 
 def note_desk(desk: PlaceUse, months: int, *, actor: Actor, now: datetime) -> None:

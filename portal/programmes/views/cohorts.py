@@ -116,7 +116,16 @@ def admit(cohort: Cohort, form: AdmitForm) -> ResponseReturnValue:
     )
     flash(_("%(company)s is in the cohort.", company=company.display_name))
     warn_of_unconfirmed(company, participation)
+    warn_of_open_application(participation)
     return redirect_to_cohort(participation.id)
+
+
+def warn_of_open_application(participation: Participation) -> None:
+    """Say so if a company that was taken in has an application that now cannot lead to an offer."""
+    if queries.is_being_assessed(participation):
+        flash(_("Its application is still being assessed, and keeps the call open. Ask the company"
+                " to withdraw it, or end this participation as a mistake and offer the place."),
+              "wait")  # fmt: skip
 
 
 def warn_of_unconfirmed(company: Organisation, participation: Participation) -> None:

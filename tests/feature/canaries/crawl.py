@@ -83,6 +83,7 @@ GAPS: Mapping[str, Any] = {
     "/members/": models.Organisation.slug,
     "/mentors/": models.Mentor.id,
     "/mentors/companies/": models.Mentoring.id,
+    "/mentors/times/": models.Participation.id,
     "/mentors/match/": models.Participation.id,
     "/mentors/sessions/": models.MentorSession.id,
     "/news/": models.Article.slug,

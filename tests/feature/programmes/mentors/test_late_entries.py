@@ -1,8 +1,10 @@
 """Hours with mentors and milestones after late entries and undoing."""
 
 import pytest
+from sqlalchemy import select
 
-from portal.models import CohortState, ParticipationState, SessionState
+from portal.models import CohortState, MentorSession, ParticipationState, SessionState
+from portal.programmes.jobs import miss_milestones
 from tests.factories.base import days
 from tests.feature.programmes.mentors.test_settled_hours import typed
 from tests.feature.programmes.report_data import made
@@ -152,3 +154,62 @@ def test_staff_settle_an_hour_of_which_one_side_never_says_anything(
     browser.fill("mentors.settle", {"counts": "held", "reason": "We phoned."}, id=hour.id)
     assert not browser.get("mentors.mentor", id=mentor.id).select("#unsettled")
     assert "No answer" in browser.get("mentors.session", id=hour.id).main.text
+
+
+def test_an_hour_that_one_side_calls_missed_is_not_entered_twice(
+    browser, make, place, mentor, hour
+):
+    mentoring = make.Mentoring(mentor=mentor, participation=place)
+    browser.sign_in(place.responsible)
+    browser.press("mentors.session", "We could not come", id=hour.id)
+    browser.sign_in(mentor.person)
+    browser.fill("mentors.plan_session", typed(hour.starts_at), id=mentoring.id, expect=422)
+
+
+def test_a_mentor_does_not_take_back_what_staff_settled(
+    browser, session, make, at, team, place, mentor
+):
+    mentoring = make.Mentoring(mentor=mentor, participation=place)
+    browser.sign_in(mentor.person)
+    browser.fill("mentors.plan_session", typed(days(-10)), id=mentoring.id)
+    id = session.scalar(select(MentorSession.id))
+    browser.fill("mentors.report", {"outcome": "held"}, id=id)
+    at(days(52))
+    browser.sign_in(team)
+    browser.fill("mentors.settle", {"counts": "mentor", "reason": "We phoned."}, id=id)
+    browser.sign_in(mentor.person)
+    assert "Take back" not in browser.get("mentors.session", id=id).main.text
+
+
+def test_hours_written_down_after_a_raise_take_no_time_to_come(
+    browser, make, team, cohort, place, mentor
+):
+    both = {"mentor": mentor, "participation": place}
+    mentoring = make.Mentoring(**both, hours=5, began_on=cohort.starts_on)
+    browser.sign_in(team)
+    browser.fill("mentors.change_terms", {"hours": "6"}, id=mentoring.id)
+    make.MentorSession(**both, state=SessionState.HELD, starts_at=days(-40), minutes=300)
+    answers = {"mentor_id": str(mentor.id), "goal": "Export", "hours": "4"}
+    browser.fill("mentors.match", answers, id=admitted(make, cohort).id)
+
+
+def test_reopening_a_cohort_does_not_miss_milestones_within_the_hour(
+    app, browser, session, make, at, team, cohort, place
+):
+    cohort.ends_on = days(1).date()
+    milestone = make.Milestone(participation=place, due_on=cohort.ends_on)
+    browser.sign_in(team)
+    complete(browser, place, "finishes")
+    at(days(12))
+    browser.sign_in(make.staff("programmes"))
+    browser.fill("programmes.reopen_cohort", {"reason": "A wrong result."}, id=cohort.id)
+    session.commit()
+    with app.app_context():
+        miss_milestones()
+    session.rollback()
+    assert milestone.state.value == "planned"
+    at(days(8))
+    with app.app_context():
+        miss_milestones()
+    session.rollback()
+    assert milestone.state.value == "missed"
