@@ -124,11 +124,10 @@ def vote_by_seat(seats: Sequence[BodySeat]) -> dict[UUID, UUID]:
     """
     votes = {seat.id: seat.deputy_of_id or seat.id for seat in seats}
     members = [seat for seat in seats if seat.votes and seat.deputy_of_id is None]
-    ends = sorted(((seat.ends_at, seat.id) for seat in members if seat.ends_at), reverse=True)
-    for ends_at, gone_id in ends:
-        later = [s for s in members if s.starts_at >= ends_at and votes[s.id] == s.id]
-        if successor := min(later, key=lambda seat: seat.starts_at, default=None):
-            votes |= {id: gone_id for id, vote in votes.items() if vote == successor.id}
+    for gone in members:
+        following = (each.id for each in members if each.starts_at == gone.ends_at)
+        if successor := next((id for id in following if votes[id] == id), None):
+            votes |= {id: gone.id for id, vote in votes.items() if vote == successor}
     return votes
 
 

@@ -49,7 +49,7 @@ from portal.models.programmes.cohorts import first_day_in_cohort
 from portal.platform import cluster
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.queries.figure_requests import UNANSWERED, is_past
-from portal.programmes.queries.mentorings import counts_for_mentoring
+from portal.programmes.queries.mentors import counts_for_mentoring
 from portal.programmes.rules.cohort_needs import SILENT_AFTER, Need, SignOfLife
 from portal.programmes.rules.cohorts import EDITABLE, PRESENT
 

@@ -4,8 +4,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, and_, exists, func, or_, select
-from sqlalchemy.orm import aliased, joinedload
+from sqlalchemy import ColumnElement, func, select
+from sqlalchemy.orm import joinedload
 from sqlalchemy.orm.interfaces import ORMOption
 
 from portal.core.errors import present
@@ -20,12 +20,10 @@ from portal.models import (
     Participation,
     SessionState,
 )
-from portal.platform import cluster
-from portal.programmes.queries.mentors import CONFIRMED, GOES_ON
+from portal.programmes.queries.mentors import CONFIRMED, GOES_ON, counts_for_mentoring
 
 #: More than any company has, or any mentor follows.
 MOST = 200
-Earlier = aliased(Mentoring)
 
 
 def with_both_sides() -> Sequence[ORMOption]:
@@ -83,26 +81,6 @@ class MinutesSpent:
 
     used: int = 0
     unconfirmed: int = 0
-
-
-def counts_for_mentoring() -> ColumnElement[bool]:
-    """Return what is true of a session that takes from the hours of a mentoring.
-
-    One that has ended keeps what was held until then; the next one of the two gets the rest.
-    """
-    day = cluster.day_of(MentorSession.starts_at)
-    of_earlier = exists().where(
-        Earlier.participation_id == Mentoring.participation_id,
-        Earlier.mentor_id == Mentoring.mentor_id,
-        Earlier.id < Mentoring.id,
-        Earlier.ended_on >= day,
-    )
-    return and_(
-        Mentoring.participation_id == MentorSession.participation_id,
-        Mentoring.mentor_id == MentorSession.mentor_id,
-        or_(Mentoring.ended_on.is_(None), Mentoring.ended_on >= day),
-        ~of_earlier.correlate_except(Earlier),
-    )
 
 
 def minutes_spent(mentorings: Sequence[Mentoring]) -> Mapping[UUID, MinutesSpent]:

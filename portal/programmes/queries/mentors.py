@@ -7,8 +7,19 @@ from datetime import date, datetime, timedelta
 from fractions import Fraction
 from uuid import UUID
 
-from sqlalchemy import Row, Select, SQLColumnExpression, and_, func, or_, select, true
-from sqlalchemy.orm import joinedload, selectinload
+from sqlalchemy import (
+    ColumnElement,
+    Row,
+    Select,
+    SQLColumnExpression,
+    and_,
+    exists,
+    func,
+    or_,
+    select,
+    true,
+)
+from sqlalchemy.orm import aliased, joinedload, selectinload
 from sqlalchemy.orm.interfaces import ORMOption
 
 from portal.core.errors import present
@@ -43,6 +54,7 @@ from portal.platform import cluster
 from portal.programmes.rules.cohorts import PRESENT
 from portal.programmes.rules.mentors import Commitment, monthly_hours
 
+Earlier = aliased(Mentoring)
 #: Over so many days hours that were held are counted for the pool.
 LATELY = timedelta(days=30)
 #: So many companies without a mentor stand above the pool.
@@ -137,14 +149,33 @@ def commitments(
     return agreed
 
 
+def counts_for_mentoring() -> ColumnElement[bool]:
+    """Return what is true of a session that takes from the hours of a mentoring.
+
+    One that has ended keeps what was held until then; the next one of the two gets the rest.
+    """
+    day = cluster.day_of(MentorSession.starts_at)
+    of_earlier = exists().where(
+        Earlier.participation_id == Mentoring.participation_id,
+        Earlier.mentor_id == Mentoring.mentor_id,
+        Earlier.id < Mentoring.id,
+        Earlier.ended_on >= day,
+    )
+    return and_(
+        Mentoring.participation_id == MentorSession.participation_id,
+        Mentoring.mentor_id == MentorSession.mentor_id,
+        or_(Mentoring.ended_on.is_(None), Mentoring.ended_on >= day),
+        ~of_earlier.correlate_except(Earlier),
+    )
+
+
 def select_active_mentorings(mentor: Mentor | None) -> Select[UUID, int, date, date]:
     """Select what mentors have agreed on with companies, from and until when."""
     held_before = select(func.coalesce(func.sum(MentorSession.minutes), 0)).where(
         Mentoring.raised_on.is_not(None),
-        MentorSession.participation_id == Mentoring.participation_id,
-        MentorSession.mentor_id == Mentoring.mentor_id,
+        counts_for_mentoring(),
         MentorSession.state == SessionState.HELD,
-        cluster.day_of(MentorSession.starts_at).between(Mentoring.began_on, Mentoring.raised_on),
+        cluster.day_of(MentorSession.starts_at) <= Mentoring.raised_on,
     )
     hours = Mentoring.hours - held_before.scalar_subquery() // 60
     first = func.coalesce(Mentoring.raised_on, Mentoring.began_on)

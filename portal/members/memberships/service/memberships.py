@@ -234,6 +234,13 @@ def take_back_period(
         remove_if_unused(membership)
 
 
+def notice_outlasts_periods(membership: Membership) -> bool:
+    """Tell whether a member under notice would lapse before its last day, so runs renew it."""
+    if not (membership.notice_given_on and membership.ends_on and membership.periods):
+        return False
+    return membership.ends_on > membership.periods[-1].to_on + cluster.grace()
+
+
 def forget_quotes(period: MembershipPeriod) -> None:
     """Clear the prices that were named for a period: they do not hold for one in its place."""
     line = update(RenewalLine).filter_by(membership_id=period.membership_id, from_on=period.from_on)

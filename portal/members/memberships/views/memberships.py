@@ -113,7 +113,7 @@ def take_back_period(membership: Membership, form: Form) -> ResponseReturnValue:
     period_id, slug = (request.view_args or {})["id"], membership.organisation.slug
     memberships.take_back_period(membership, period_id, actor=current_actor(), now=request_time())
     flash(_("The period is taken back."))
-    if membership.notice_given_on and membership.periods:
+    if memberships.notice_outlasts_periods(membership):
         flash(_("The notice keeps its last day, and a run can renew the member until then. To let"
                 " it go sooner, enter that end."), "wait")  # fmt: skip
     return redirect_to_membership(slug)

@@ -360,13 +360,20 @@ def test_deputy_and_successor_do_not_both_vote(browser, session, make, board, se
     browser.fill("governance.resolve", words | votes, id=meeting.items[0].id, expect=422)
 
 
-def test_a_seat_that_is_ended_and_filled_in_a_meeting_is_one_vote(
-    browser, make, board, seat, liv, on
+@pytest.mark.parametrize("what", ["quorum", "votes"])
+def test_a_new_member_does_not_share_the_vote_of_one_who_stays(
+    browser, session, make, board, seat, liv, on, what
 ):
+    board.size = 4
     meeting = meet(make, board, 5)
     on(march(5, 13))
-    browser.send("governance.end_seat", id=seat.id)
+    browser.fill("governance.hand_on_seat", {"email": "", "starts_on": "2027-03-05"}, id=seat.id)
     on(march(5, 14))
     browser.fill("governance.appoint", {"email": liv.email}, slug="styret")
     note_all(browser, meeting)
-    assert present(browser, meeting) == "3 of 3"
+    if what == "quorum":
+        assert present(browser, meeting) == "4 of 4"
+    else:
+        votes = {f"vote_{each.id.hex}": "no" for each in (seat, latest_seat(session, liv))}
+        words = {"outcome": "rejected", "title": "Loan", "text": "We borrow."}
+        browser.fill("governance.resolve", words | votes, id=meeting.items[0].id)

@@ -165,3 +165,16 @@ def test_a_merge_says_that_a_renewed_year_does_not_come_along(browser, member, m
     browser.fill("members.merge_organisation", answers, slug=lost.slug)
     preview = browser.open("GET", browser.response.location)
     assert ("renew by hand afterwards" in preview.text) is bool(more)
+
+
+def test_no_renewal_is_warned_of_where_the_notice_ends_with_the_period_that_stays(
+    browser, make, member, time_machine
+):
+    time_machine.move_to("2026-12-10T09:00:00+01:00", tick=False)
+    browser.sign_in(make.staff("membership"))
+    row = member(("2026-01-01", "2027-01-01"), ("2027-01-01", "2028-01-01"))
+    where = {"slug": row.organisation.slug}
+    browser.fill("members.resign", {"why": "We want no other year.", "sure": "y"}, **where)
+    browser.press("members.membership", "Take the last period back", **where)
+    assert row.ends_on == row.periods[-1].to_on
+    assert "a run can renew" not in browser.get("members.membership", **where).text

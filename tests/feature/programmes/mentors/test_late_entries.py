@@ -213,3 +213,18 @@ def test_reopening_a_cohort_does_not_miss_milestones_within_the_hour(
         miss_milestones()
     session.rollback()
     assert milestone.state.value == "missed"
+
+
+def test_office_hours_from_before_a_mentoring_take_no_time_to_come(
+    browser, make, team, cohort, place, mentor
+):
+    both = {"mentor": mentor, "participation": place}
+    for day in (-140, -135, -130):
+        make.MentorSession(
+            **both, state=SessionState.HELD, is_office_hour=True, starts_at=days(day), minutes=60
+        )
+    mentoring = make.Mentoring(**both, hours=4, began_on=days(-120).date())
+    browser.sign_in(team)
+    browser.fill("mentors.change_terms", {"hours": "5"}, id=mentoring.id)
+    answers = {"mentor_id": str(mentor.id), "goal": "Export", "hours": "4"}
+    browser.fill("mentors.match", answers, id=admitted(make, cohort).id)
