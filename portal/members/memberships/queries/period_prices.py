@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime
 
 from sqlalchemy import ColumnElement, Subquery, case, cast, null, or_, select, union_all
 
@@ -51,10 +51,15 @@ def price_of(membership: Membership, period: MembershipPeriod, *, today: date) -
 
 def first_day(quote: ResultRow, every: Sequence[MembershipPeriod]) -> date:
     """Return the day from which a price was meant, at the earliest."""
-    day = cluster.today(now=quote.at)
     if quote.takes is not TierRequestTakes.NEXT_PERIOD:
-        return quote.from_on or day
-    return periods.changes_on(periods.known_at(every, quote.at), today=day, grace=cluster.grace())
+        return quote.from_on or cluster.today(now=quote.at)
+    return next_period_start(every, asked_at=quote.at)
+
+
+def next_period_start(every: Sequence[MembershipPeriod], *, asked_at: datetime) -> date:
+    """Return the first day of the period that was the next one when somebody asked."""
+    known = periods.known_at(every, asked_at)
+    return periods.changes_on(known, today=cluster.today(now=asked_at), grace=cluster.grace())
 
 
 def candidates(

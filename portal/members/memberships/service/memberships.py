@@ -16,7 +16,7 @@ from portal.members.accounts.rules import display
 from portal.members.audit_actions import MemberAction
 from portal.members.memberships.policy import changes_invoices
 from portal.members.memberships.queries import terms
-from portal.members.memberships.rules.periods import changes_on, known_at
+from portal.members.memberships.queries.period_prices import next_period_start
 from portal.members.organisations.queries.organisations import next_membership
 from portal.members.organisations.rules import memberships
 from portal.members.organisations.rules.memberships import AFTER_END, OUTSIDE, SAME_TIER, TOO_LATE
@@ -251,9 +251,8 @@ def forget_quotes(period: MembershipPeriod) -> None:
         takes=TierRequestTakes.NEXT_PERIOD,
     )
     for request in db.session.scalars(granted).all():
-        known = known_at(period.membership.periods, request.created_at)
-        asked_on = cluster.today(now=request.created_at)
-        if changes_on(known, today=asked_on, grace=cluster.grace()) >= period.from_on:
+        meant = next_period_start(period.membership.periods, asked_at=request.created_at)
+        if meant >= period.from_on:
             request.price_ore = None
 
 

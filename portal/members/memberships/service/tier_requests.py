@@ -16,6 +16,7 @@ from portal.members.memberships.audit_actions import MembershipAction
 from portal.members.memberships.mails import memberships as memberships_mails
 from portal.members.memberships.queries import exclusions, tier_requests
 from portal.members.memberships.queries import terms as terms_queries
+from portal.members.memberships.queries.period_prices import next_period_start
 from portal.members.memberships.rules import periods as periods_rules
 from portal.members.memberships.service import applications
 from portal.members.memberships.service.memberships import (
@@ -202,10 +203,7 @@ def begins_on(row: TierRequest, periods: Sequence[MembershipPeriod], *, now: dat
     """Return the first day of what was asked for: that period may have begun before the answer."""
     today, grace = cluster.today(now=now), cluster.grace()
     if row.takes is TierRequestTakes.NEXT_PERIOD:
-        known = periods_rules.known_at(periods, row.created_at)
-        meant = periods_rules.changes_on(
-            known, today=cluster.today(now=row.created_at), grace=grace
-        )
+        meant = next_period_start(periods, asked_at=row.created_at)
         if any(period.year_from_on == meant and today < period.to_on for period in periods):
             return meant
     return periods_rules.first_day(row.takes, periods, today=today, grace=grace)
