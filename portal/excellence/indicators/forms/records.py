@@ -146,7 +146,7 @@ class EditDocumentForm(Edited, DocumentFields):
     def validate_file(self, _field: Field) -> None:
         """Require a file with a new link and a later day: experts would get the old one as new."""
         before, due_on = self.document, self.due_on.data
-        is_later = before.due_on and (due_on is None or due_on > before.due_on)
+        is_later = before.due_on and due_on and due_on > before.due_on
         is_new_link = self.url.data not in ("", before.url)
         if before.file_id and is_new_link and is_later and not self.file.upload:
             raise ValidationError(
