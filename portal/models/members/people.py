@@ -26,6 +26,7 @@ from portal.models.members.factor_words import FactorKind, SignInWay
 from portal.models.members.words import PersonState, StaffRole, TokenPurpose
 from portal.models.names import Named
 
+MERGED = text("merged_into_id IS NOT NULL")
 UNINVITED = text("password_hash IS NULL AND last_signed_in_at IS NULL AND invited_at IS NULL")
 
 
@@ -45,6 +46,7 @@ class Person(Named):
     found_by = ("name", "email", "phone")
     __table_args__ = (
         CheckConstraint("email = lower(email)", name="email_in_lower_case"),
+        Index("ix_person_merged", "merged_into_id", sqlite_where=MERGED, postgresql_where=MERGED),
         Index("ix_person_name", "name_key", "id"),
         Index("ix_person_uninvited", "id", sqlite_where=UNINVITED, postgresql_where=UNINVITED),
     )

@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.members.imports.apply import BATCH
-from portal.models import Affiliation, Membership, OutgoingMail, Person
+from portal.models import Affiliation, Membership, MergeRecord, Organisation, OutgoingMail, Person
 from tests.factories.base import days
 from tests.feature.members.import_steps import FJORD, HEADINGS, checked, csv, written
 
@@ -148,3 +148,81 @@ def test_a_representative_from_a_list_gets_no_sessions_by_mail(browser, session,
     written(browser, session, work, csv(HEADINGS, FJORD))
     assert session.scalars(select(Affiliation)).one().organisation == company
     assert not session.scalars(select(OutgoingMail)).all()
+
+
+@pytest.fixture
+def approve_merge(browser, session, make):
+    def approve():
+        session.rollback()
+        browser.sign_in(make.staff("membership"))
+        browser.send("members.approve_merge", id=session.scalar(select(MergeRecord.id)))
+        session.expire_all()
+
+    return approve
+
+
+def one(session, model, **where):
+    return session.scalars(select(model).filter_by(**where)).one()
+
+
+def going_on(session):
+    return session.scalars(select(Membership.number).filter_by(ends_on=None)).all()
+
+
+def test_the_address_of_a_merged_account_gives_no_role_back(
+    browser, session, work, bring, approve_merge
+):
+    rows = (
+        ["Bedrift", "Kontaktperson", "E-post", "Rolle"],
+        ["Fjord", "Kari Ås", "kari@fjord.example", "Administrator"],
+        ["Fjord", "Kari Ås", "kari@privat.example", "Administrator"],
+    )
+    bring(*rows)
+    kept, lost = (one(session, Person, email=row[2]) for row in rows[1:])
+    browser.fill("members.merge_person", {"called": kept.email, "reason": "The same."}, id=lost.id)
+    approve_merge()
+    role = one(session, Affiliation, ends_at=None)
+    browser.send("members.end_affiliation", slug=role.organisation.slug, id=role.id)
+    row = bring(*rows)
+    roles = session.scalars(select(Affiliation.role).filter_by(ends_at=None)).all()
+    assert roles == []
+    said = "kari@privat.example is left out: its account was merged"
+    assert said in shown(browser, row)
+    alone = checked(browser, session, work, csv(rows[0][1:3], rows[2][1:3]))
+    assert said in shown(browser, alone)
+
+
+def test_the_name_of_a_merged_company_makes_no_new_member(browser, session, bring, approve_merge):
+    names = ("Fjord Robotics", "Fjordrobot")
+    rows = (SPELL[:3], *([name, "gull", "2026-01-01"] for name in names))
+    bring(*rows)
+    kept, lost = (one(session, Organisation, display_name=name) for name in names)
+    answers = {"called": kept.slug, "reason": "It stood twice in the list."}
+    browser.fill("members.merge_organisation", answers, slug=lost.slug)
+    approve_merge()
+    assert len(going_on(session)) == 1
+    row = bring(*rows)
+    assert len(going_on(session)) == 1
+    assert "“Fjordrobot” is a part of Fjord Robotics now" in shown(browser, row)
+
+
+def test_who_left_is_no_member_again_by_the_first_day_chosen_for_all(browser, session, bring):
+    bring(SPELL, ["Fjord", "gull", "2025-01-01", "", "2025-12-31"])
+    assert going_on(session) == []
+    row = bring(["Bedrift", "Til"], ["Fjord", "2026-12-31"], tier="gull", from_on="2026-01-01")
+    assert going_on(session) == [], shown(browser, row)
+
+
+@pytest.mark.parametrize("last", ["", "2026-12-31"])
+def test_who_left_and_came_back_within_a_period_is_a_member(browser, session, bring, last):
+    bring(SPELL, ["Fjord", "gull", "2026-01-01", "", ""])
+    rows = (
+        SPELL,
+        ["Fjord", "gull", "2026-01-01", "", "2026-02-28"],
+        ["Fjord", "gull", "2026-06-01", last, ""],
+    )
+    row = bring(*rows)
+    once, said = going_on(session), shown(browser, row)
+    bring(*rows)
+    assert len(going_on(session)) == 1
+    assert once == going_on(session), said

@@ -6,7 +6,7 @@ nothing of it may be written.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from itertools import islice
 from typing import Any
@@ -89,6 +89,12 @@ class OrganisationRecord:
         """Tell whether somebody belonged to it, and does not any more."""
         return address in self.former and address not in self.roles
 
+    def end_membership(self, ends_on: date) -> None:
+        """Leave it as it would be read once its membership was ended."""
+        self.is_member, self.invoices = False, {}
+        self.endings.add(ends_on)
+        self.periods = [replace(each, live=False) for each in self.periods]
+
 
 @dataclass(kw_only=True, eq=False)
 class PersonRecord:
@@ -116,7 +122,8 @@ class Records:
     """Everything that the rows in hand speak of.
 
     `stated` is what earlier rows stated: by subject and field, the row number and the value.
-    `merged` names, by country and number, the organisation that another became a part of.
+    `merged` names, by country and number, the organisation that another became a part of;
+    `merged_names` does so by name, and `merged_addresses` for accounts.
     """
 
     today: date
@@ -124,6 +131,8 @@ class Records:
     by_number: dict[tuple[str, str], OrganisationRecord] = field(default_factory=dict)
     by_name: dict[str, list[OrganisationRecord]] = field(default_factory=dict)
     merged: dict[tuple[str, str], str] = field(default_factory=dict)
+    merged_names: dict[str, str] = field(default_factory=dict)
+    merged_addresses: dict[str, str] = field(default_factory=dict)
     people: dict[str, PersonRecord] = field(default_factory=dict)
     stated: dict[tuple[object, ...], tuple[int, Any]] = field(default_factory=dict)
 
@@ -151,6 +160,7 @@ def load_records(rows: Sequence[RowValues], *, now: datetime) -> Records:
     """Find everything that is here of what these rows speak of."""
     tiers = db.session.scalars(select(MembershipTier).order_by(MembershipTier.rank)).all()
     records = Records(today=today(now=now), tiers=tiers, merged=read_merged(rows))
+    records.merged_names, records.merged_addresses = read_merged_names(), read_merged_addresses()
     companies = {row.id: read_company(row) for row in select_organisations(rows)}
     for company in companies.values():
         records.add(company)
@@ -187,6 +197,25 @@ def read_merged(rows: Sequence[RowValues]) -> dict[tuple[str, str], str]:
     numbers = {row.fields["number"] for row in rows if "number" in row.fields}
     merged = in_parts(statement, Organisation.number, numbers)
     return {(country, number): name for country, number, name in merged}
+
+
+def read_merged_names() -> dict[str, str]:
+    """Name the organisations that have taken over others, by what those were called."""
+    survivor = aliased(Organisation)
+    merged = select(survivor.display_name, Organisation.name_key, Organisation.legal_key).where(
+        survivor.id == Organisation.merged_into_id, Organisation.merged_into_id.is_not(None)
+    )
+    return {key: name for name, *keys in db.session.execute(merged) for key in keys}
+
+
+def read_merged_addresses() -> dict[str, str]:
+    """Name the people whose accounts have taken over others, by the addresses that those had."""
+    survivor = aliased(Person)
+    merged = select(survivor.name, Person.former_addresses).where(
+        survivor.id == Person.merged_into_id, Person.merged_into_id.is_not(None)
+    )
+    rows = db.session.execute(merged)
+    return {address: name for name, addresses in rows for address in (addresses or "").split()}
 
 
 def read_company(row: Organisation) -> OrganisationRecord:

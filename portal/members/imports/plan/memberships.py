@@ -91,14 +91,14 @@ def begins_later(plan: Plan, company: OrganisationRecord) -> bool:
 
 
 def stays_ended(plan: Plan, company: OrganisationRecord) -> bool:
-    """Tell whether a row gives a former member a kind of membership, but no day of its own."""
+    """Tell whether a row gives a former member a kind of membership, but no first day."""
     fields = plan.values.fields
     has_kind = bool(fields.get("tier") or plan.defaults.get("tier"))
     live = [each for each in company.periods if each.live]
     if company.is_member and has_kind and "from_on" not in fields:
         return has_lost_number(live, plan.records.today)
     is_former = bool(company.periods) and not company.is_member
-    return is_former and has_kind and not fields.keys() & {"from_on", "last_on"}
+    return is_former and has_kind and "from_on" not in fields
 
 
 def plan_invoices(plan: Plan, company: OrganisationRecord) -> None:

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from portal.core.alphabet import name_key
+from portal.core.alphabet import name_key, organisation_key
 from portal.core.wording import N_, Sentence
 from portal.members.imports.plan.existing_records import (
     ACTING,
@@ -37,6 +37,10 @@ MERGED = N_(
     "The organisation with this number is a part of %(name)s now. Write the name and number of that"
     " one."
 )
+MERGED_NAME = N_(
+    "“%(typed)s” is a part of %(name)s now. Write that name, or a number if this is another"
+    " organisation."
+)
 ALIKE = N_(
     "“%(name)s” is here. If it is the same, write its name like that, or say under “Change the"
     " columns” that such names are the same organisation."
@@ -49,6 +53,10 @@ FROM_REGISTER = N_("From the register of companies: %(facts)s")
 NO_PERSON_NAME = Sentence(N_("A new person needs a name."))
 NO_EMAIL = Sentence(N_("A person needs an e-mail address."))
 PERSON_LEFT_OUT = N_("%(name)s is left out: without an e-mail address nobody gets an account.")
+MERGED_ADDRESS = N_(
+    "%(email)s is left out: its account was merged into that of %(name)s. Write the address of"
+    " that one."
+)
 NO_ACCOUNT = Sentence(N_("This person’s account is blocked or closed."))
 ANOTHER_PERSON = N_(
     "This address belongs to %(name)s. Write another address, or change the name on the person’s"
@@ -113,8 +121,9 @@ def update_records(plan: Plan) -> None:
         records.add(company)
         company.periods += plan.periods
         company.invoices |= plan.invoices
-        company.is_member = (company.is_member or bool(plan.periods)) and not plan.ends_on
-        company.endings |= {plan.ends_on} if plan.ends_on else set()
+        company.is_member |= bool(plan.periods)
+        if plan.ends_on:
+            company.end_membership(plan.ends_on)
     for person in plan.people:
         person.record.facts |= person.facts
         records.people[person.record.email] = person.record
@@ -196,7 +205,17 @@ def find_by_name(plan: Plan) -> OrganisationRecord | None:
         matches = similar
     if len(matches) > 1:
         plan.add_error("display_name", SEVERAL, names[0])
+    elif not matches and not has_number:
+        refuse_merged_name(plan)
     return matches[0] if matches else None
+
+
+def refuse_merged_name(plan: Plan) -> None:
+    """Note that a row calls an organisation by the name of one that became a part of another."""
+    for typed in plan.values.names:
+        if name := plan.records.merged_names.get(organisation_key(typed)):
+            plan.add_error("display_name", Sentence(MERGED_NAME, {"typed": typed, "name": name}))
+            return
 
 
 def plan_changes(plan: Plan, company: OrganisationRecord) -> None:
@@ -223,6 +242,9 @@ def plan_person(plan: Plan, fields: Mapping[str, Any]) -> None:
             plan.add_error("email", NO_EMAIL, fields["person_name"])
         return
     record = plan.records.people.get(fields["email"])
+    if not record and (name := plan.records.merged_addresses.get(fields["email"])):
+        leave_out_merged(plan, email=fields["email"], name=name)
+        return
     person = change_person(plan, record, fields) if record else add_person(plan, fields)
     if person:
         plan.people.append(person)
@@ -231,6 +253,14 @@ def plan_person(plan: Plan, fields: Mapping[str, Any]) -> None:
             plan.add_step(ImportVerdict.SAME, HAS_LEFT, **names)
         elif plan.company:
             plan_role(plan, plan.company, person)
+
+
+def leave_out_merged(plan: Plan, *, email: str, name: str) -> None:
+    """Make no account anew that was merged; what the row says of an organisation still counts."""
+    if plan.company:
+        plan.add_step(ImportVerdict.SAME, MERGED_ADDRESS, email=email, name=name)
+    else:
+        plan.add_error("email", Sentence(MERGED_ADDRESS, {"email": email, "name": name}))
 
 
 def add_person(plan: Plan, fields: Mapping[str, Any]) -> PersonPlan | None:
