@@ -99,7 +99,8 @@ def describe_approval(read: ReadableMinutes) -> list[Mapping[str, str]]:
 
 def item_contents(item: MinutedItem, items: Sequence[MinutedItem] = ()) -> Mapping[str, object]:
     """Return what the document says of an item; another of `items` may replace its resolution."""
-    later = {row.supersedes_id: row.number for each in items for row in each.resolutions}
+    shown = [row for each in items for row in each.resolutions]
+    later = {row.id: new.number for row in item.resolutions if (new := row.successor_among(shown))}
     names = ", ".join(person.name for person in item.stepped_out)
     return {
         "title": item.title,

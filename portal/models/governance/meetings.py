@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 from typing import Any
 from uuid import UUID
@@ -308,6 +309,13 @@ class Resolution(Row):
     def texts(self) -> Bilingual:
         """The text for readers of either language."""
         return Bilingual(self.text_en or self.text, self.text_nb or self.text)
+
+    def successor_among(self, shown: Sequence[Resolution]) -> Resolution | None:
+        """Return which of those of its meeting took its place, also by way of corrections."""
+        later = self.replaced_by
+        while later and later not in shown:
+            later = later.replaced_by if later.decided_on == self.decided_on else None
+        return later
 
     @classmethod
     def is_replaced(cls) -> ColumnElement[bool]:

@@ -241,5 +241,5 @@ class StepOutForm(BlankForm):
 
 
 def people_at(meeting: BodyMeeting) -> list[Person]:
-    """Return who has a seat at a meeting."""
-    return [place.seat.person for place in queries.places(meeting, now=request_time())]
+    """Return who has a seat at a meeting, or a later one in its body."""
+    return queries.seat_holders(meeting, now=request_time())

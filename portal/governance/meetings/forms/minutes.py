@@ -5,6 +5,7 @@ from typing import Self
 from uuid import UUID
 
 from flask import request
+from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import Field, HiddenField, RadioField, SelectField
 from wtforms.fields import SelectChoice
@@ -40,6 +41,7 @@ from portal.models import (
     AgendaItem,
     BodyMeeting,
     BodySeat,
+    FollowUp,
     FollowUpState,
     Resolution,
     ResolutionOutcome,
@@ -196,9 +198,18 @@ class ResolutionForm(BlankForm):
         self.audience.data = old.audience if old else first_audience(item.meeting.body)
         follow_up = old and queries.follow_up_of(old)
         if follow_up and follow_up.state is FollowUpState.OPEN:
-            self.owner_id.data, self.due_on.data = follow_up.owner_id, follow_up.due_on
+            self.begin_follow_up(follow_up)
         if old and old.item_id == item.id:  # the same vote, whose minutes are corrected
             self.begin_votes(queries.named_votes(old, actor=current_actor()))
+
+    def begin_follow_up(self, follow_up: FollowUp) -> None:
+        """Fill in who sees to it and by when, or say that they cannot any more."""
+        self.owner_id.data, self.due_on.data = follow_up.owner_id, follow_up.due_on
+        if follow_up.owner_id not in {choice.value for choice in self.owner_id.choices}:
+            self.owner_id.description = gettext(
+                "%(name)s was to see to it, but has stepped out or left. Choose somebody else.",
+                name=follow_up.owner.name,
+            )
 
     def begin_votes(self, votes: Iterable[WrittenAnswer]) -> None:
         """Fill in how people voted, as far as they had a vote."""

@@ -12,6 +12,7 @@ from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
+from portal.governance.bodies.queries.seats import open_seats
 from portal.governance.meetings.audit_actions import MeetingAction
 from portal.governance.meetings.rules import NOT_HELD_YET, WERE_HELD
 from portal.models import (
@@ -46,6 +47,7 @@ from portal.platform.paging import Order, PageOfRows, page
 LATEST_FIRST = Order(BodyMeeting.starts_at, BodyMeeting.id, descending=True)
 RANK = {role: place for place, role in enumerate(SeatRole)}
 #: Resolutions with who sees to them, if anybody has to.
+WITH_SUCCESSOR = joinedload(Resolution.replaced_by)
 WITH_OWNER = joinedload(Resolution.follow_up).joinedload(FollowUp.owner)
 #: Resolutions with how those voted who want the minutes to say so.
 WITH_VOTES = (
@@ -236,7 +238,7 @@ def resolutions_of(item_ids: Collection[UUID]) -> Mapping[UUID, Sequence[Resolut
     """Return what was resolved about items, but for what was corrected under the same item."""
     rows = select(Resolution).where(Resolution.item_id.in_(item_ids))
     resolutions_by_item: defaultdict[UUID, list[Resolution]] = defaultdict(list)
-    rows = rows.options(WITH_OWNER, WITH_VOTES).order_by(Resolution.id)
+    rows = rows.options(WITH_OWNER, WITH_VOTES, WITH_SUCCESSOR).order_by(Resolution.id)
     every = db.session.scalars(rows).unique().all()
     corrected = {(each.item_id, each.supersedes_id) for each in every}
     for resolution in every:
@@ -313,6 +315,12 @@ def places(of: BodyMeeting, *, that_day: bool = False, now: datetime) -> Sequenc
     sat = {place.seat.person_id for place in every if not place.began_later(of)}
     counting = [each for each in every if not (each.began_later(of) and each.seat.person_id in sat)]
     return sorted(counting, key=lambda place: (RANK[place.seat.role], place.seat.person.name_key))
+
+
+def seat_holders(of: BodyMeeting, *, now: datetime) -> list[Person]:
+    """Return who has a seat at a meeting, and who reads its items by a later one, or will."""
+    seats = [*(place.seat for place in places(of, now=now)), *open_seats(of.body, now=now)]
+    return list(dict.fromkeys(seat.person for seat in seats))
 
 
 def people_to_call(of: BodyMeeting, *, now: datetime) -> Sequence[Person]:

@@ -163,8 +163,8 @@ def step_out(
 
 
 def takes_part(person_id: UUID, meeting: BodyMeeting, *, now: datetime) -> bool:
-    """Tell whether somebody has a seat at a meeting, or acts for a member in the assembly."""
-    if person_id in {each.seat.person_id for each in queries.places(meeting, now=now)}:
+    """Tell whether somebody has or gets a seat, or acts for a member in the assembly."""
+    if person_id in {each.id for each in queries.seat_holders(meeting, now=now)}:
         return True
     sent = select_people(meeting.body, now=now).where(Person.id == person_id)
     return of_members(meeting) and db.session.scalar(sent) is not None

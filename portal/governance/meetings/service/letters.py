@@ -161,14 +161,19 @@ def release_former_holders(meeting: BodyMeeting, *, now: datetime) -> None:
 
 
 def update_deputies(meeting: BodyMeeting, *, now: datetime) -> None:
-    """Call the deputies of those who left since the call, and release those of a successor."""
+    """Call the deputies of those who left since the call, and release those of a successor.
+
+    So is anybody called whose seat has begun to count since, as by joining its organisation.
+    """
     places = queries.places(meeting, now=now)
     deputies = [place.seat.person for place in places if place.seat.deputy_of_id]
     called = called_ids(meeting)
     needed = queries.people_to_call(meeting, now=now)
     spared = [each for each in deputies if each.id in called and each not in needed]
     expected = queries.people_expected(meeting, now=now)
-    missing = [each for each in deputies if each.id not in called and each in expected]
+    calls_are_known = bool(called) and not meeting.called_elsewhere
+    uncalled = [each for each in expected if each.id not in called]
+    missing = [each for each in uncalled if calls_are_known or each in deputies]
     if spared or missing:
         renew_entry(meeting, now=now)
         call(meeting, missing, now=now)

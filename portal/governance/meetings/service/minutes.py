@@ -85,8 +85,9 @@ def send(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MeetingMinutes
     align_attendance(meeting, now=now)
     before = latest_minutes(meeting)
     resolved = queries.resolutions_of([item.id for item in meeting.items])
-    require_quorum(meeting, resolved, now=now)
-    require_voters(meeting, resolved, now=now)
+    correctable = {id: [r for r in rows if not r.replaced_by] for id, rows in resolved.items()}
+    require_quorum(meeting, correctable, now=now)
+    require_voters(meeting, correctable, now=now)
     there, out = attendances(meeting), queries.people_who_stepped_out(meeting)
     minutes = MeetingMinutes(
         meeting=meeting, number=before.number + 1 if before else 1, created_at=now,
