@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import CheckConstraint, ForeignKey, Index, Select, select
+from sqlalchemy import CheckConstraint, ForeignKey, Index, Select, func, select
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from portal.core import clock
@@ -15,6 +15,7 @@ from portal.models.members.words import StaffRole
 from portal.models.programmes.calls import Cohort
 from portal.models.programmes.cohort_words import StartRule
 from portal.models.programmes.cohorts import Participation
+from portal.models.programmes.words import ParticipationState
 
 
 class MilestoneTemplate(Row):
@@ -84,11 +85,19 @@ class CohortSession(Row):
 
     @classmethod
     def visible_to(cls, actor: Actor) -> Select[CohortSession]:
-        """Select what this person may see: programme staff all, companies their cohorts'."""
+        """Select what this person may see: programme staff all, companies their cohorts'.
+
+        One that left early sees those that were held or cancelled by its last day.
+        """
         if actor.works_on(StaffRole.PROGRAMMES):
             return select(cls)
-        own = Participation.visible_to(actor).with_only_columns(Participation.cohort_id)
-        return select(cls).where(cls.cohort_id.in_(own))
+        left = (ParticipationState.LEFT_EARLY, ParticipationState.TERMINATED)
+        over_on = func.date(func.coalesce(cls.cancelled_at, cls.starts_at))
+        own = Participation.visible_to(actor).where(
+            Participation.cohort_id == cls.cohort_id,
+            Participation.state.not_in(left) | (Participation.left_on >= over_on),
+        )
+        return select(cls).where(own.exists())
 
 
 class Attendance(Row):

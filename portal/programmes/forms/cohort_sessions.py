@@ -88,7 +88,9 @@ class AttendanceForm(Form):
         companies = queries.companies_then(session)
         form.came.choices = [SelectChoice(id, name) for id, name, _came in companies]
         if not form.is_submitted():
-            form.came.data = [id for id, _name, came in companies if came is not False]
+            form.came.data = [
+                id for id, _name, came in companies if came or not session.attendance_at
+            ]
             form.edited_version.data = session.version
         return form
 

@@ -268,9 +268,10 @@ def is_untouched(participation: Participation) -> bool:
         FigureRequest.participation_id == participation.id,
         or_(FigureRequest.answered_at.is_not(None), FigureRequest.values.any()),
     )
-    traces = (Attendance, StartCheck, Mentoring, MentorSession)
+    came = exists().where(Attendance.participation_id == participation.id, Attendance.came)
+    traces = (StartCheck, Mentoring, MentorSession)
     others = [exists().where(each.participation_id == participation.id) for each in traces]
-    return not db.session.scalar(select(or_(milestones, aid, figures, *others)))
+    return not db.session.scalar(select(or_(milestones, aid, figures, came, *others)))
 
 
 def has_left(cohort_id: UUID, organisation_id: UUID) -> bool:

@@ -41,7 +41,7 @@ def write_to_companies(
     actor: Actor,
     now: datetime,
 ) -> MailingResult:
-    """Write to companies of a cohort; the same letter to the same ones goes out once a day."""
+    """Write to companies of a cohort; the same letter to the same people goes out once a day."""
     if not policy.runs(actor, cohort):
         raise NotAllowed
     lock_cohort(cohort.id)
@@ -53,7 +53,7 @@ def write_to_companies(
         people=sum(len(several) for several in people.values()),
         without=[each for each in companies if not people[each.id]],
     )
-    to = sorted(str(each.id) for each in companies)
+    to = sorted((each.id, sorted(one.id for one in people[each.id])) for each in companies)
     key = uuid5(cohort.id, repr((today(now=now), subject, text, to)))
     if was_reminded(key, SENT):
         return result

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import select, update
+from sqlalchemy import delete, select, update
 
 from portal.aid.service.ledger import release as release_aid
 from portal.core.errors import Mistake, NotAllowed, Refused
@@ -15,6 +15,7 @@ from portal.models import (
     Actor,
     Application,
     ApplicationState,
+    Attendance,
     Cohort,
     FigureRequest,
     Milestone,
@@ -339,6 +340,7 @@ def take_out(
     with calendars_follow(participation.cohort, now=now):
         places.give_back(participation.cohort_id)
         release_aid(participation)
+        db.session.execute(delete(Attendance).filter_by(participation_id=participation.id))
         for row in (*requests, *participation.milestones, participation):
             db.session.delete(row)
 

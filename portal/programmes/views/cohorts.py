@@ -66,13 +66,14 @@ def cohort(cohort: Cohort) -> ResponseReturnValue:
         return followed_companies(cohort, mark, actor=actor, now=now)
     page = queries.companies(cohort, mark=mark, actor=actor)
     ids = [row.id for row in page.rows]
+    takes_part = any(row.left_on is None for row in page.rows)
     return render_template(
         "programmes/cohorts/cohort.html",
         cohort=cohort,
         page=page,
         milestones=queries.milestones_of(ids, actor=actor),
         others=queries.other_companies(cohort, actor=actor),
-        sessions=session_queries.coming_sessions(cohort, now=now),
+        sessions=session_queries.coming_sessions(cohort, now=now) if takes_part else (),
     )
 
 

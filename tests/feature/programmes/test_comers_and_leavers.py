@@ -1,0 +1,81 @@
+"""Sessions and letters of a cohort whose companies come late, go early or cannot be reached."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import CohortSession, Participation
+from tests.factories.base import days
+from tests.feature.programmes.records import mails
+
+
+@pytest.fixture
+def cohort(browser, make):
+    team = make.staff("programmes")
+    browser.sign_in(team)
+    return make.Cohort(
+        state="running", manager=team, starts_on=days(-60).date(), ends_on=days(90).date(), held=1
+    )
+
+
+@pytest.fixture
+def place(make, cohort):
+    return make.Participation(cohort=cohort, state="active", joined_on=cohort.starts_on)
+
+
+def take_in(browser, session, make, cohort):
+    company = make.Organisation(display_name="Ravn")
+    answers = {"organisation": "Ravn", "reason": "Agreed.", "joined_on": str(cohort.starts_on)}
+    browser.fill("programmes.admit", answers, id=cohort.id)
+    return session.scalars(select(Participation).filter_by(organisation=company)).one()
+
+
+@pytest.mark.parametrize("page", ["cohort", "cohort_session", "cohort_session_calendar"])
+def test_a_company_that_is_out_reads_no_later_session(browser, session, make, cohort, place, page):
+    founder = make.colleague(place.organisation, "administrator")
+    browser.fill("programmes.end_participation", {"reason": "Broke confidence."}, id=place.id)
+    link = "https://meet.example/pitch"
+    pitch = {"title": "Pitching", "starts_at": f"{days(9):%Y-%m-%dT%H:%M}", "place": link}
+    browser.fill("programmes.plan_cohort_session", pitch, id=cohort.id)
+    id = cohort.id if page == "cohort" else session.scalars(select(CohortSession.id)).one()
+    browser.sign_in(founder)
+    assert link not in browser.get("programmes.participation", id=place.id).text
+    browser.get(f"programmes.{page}", id=id, expect=200 if page == "cohort" else 404)
+    assert link not in browser.response.text
+    browser.get(
+        "programmes.cohort_session", id=make.CohortSession(cohort=cohort, starts_at=days(-3)).id
+    )
+
+
+def test_a_letter_is_sent_again_once_somebody_can_read_it(browser, session, make, cohort, place):
+    liv = make.colleague(place.organisation, "member")
+    letter = {"subject": "Demo day", "text": "Bring slides."}
+    browser.fill("programmes.write_to_companies", letter, id=cohort.id)
+    assert "Nobody can be written to" in browser.get("programmes.cohort", id=cohort.id).text
+    browser.fill("programmes.name_responsible", {"responsible_id": str(liv.id)}, id=place.id)
+    browser.fill("programmes.write_to_companies", letter, id=cohort.id)
+    assert "1 e-mail is on its way." in browser.get("programmes.cohort", id=cohort.id).text
+    assert (liv.email, "Demo day") in mails(session)
+
+
+def test_who_is_entered_after_a_session_was_ticked_is_not_both_absent_and_ticked(
+    browser, session, make, cohort, place
+):
+    held = make.CohortSession(cohort=cohort, starts_at=days(-3))
+    browser.fill("programmes.attendance", id=held.id)
+    late = take_in(browser, session, make, cohort)
+    assert "Not noted" in browser.get("programmes.cohort_session", id=held.id).text
+    form = browser.get("programmes.attendance", id=held.id)
+    assert not form.select_one(f"[value='{late.id}']").has_attr("checked")
+
+
+def test_a_wrong_company_that_came_to_no_session_is_still_taken_out(
+    browser, session, make, cohort, place
+):
+    wrong = take_in(browser, session, make, cohort)
+    assert browser.get("programmes.end_participation", id=wrong.id).select("[name=by_mistake]")
+    held = make.CohortSession(cohort=cohort, starts_at=days(-1))
+    browser.fill("programmes.attendance", {"came": str(place.id)}, id=held.id)
+    assert browser.get("programmes.end_participation", id=wrong.id).select("[name=by_mistake]")
+    mistake = {"reason": "Another was meant.", "by_mistake": "y"}
+    browser.fill("programmes.end_participation", mistake, id=wrong.id)
+    assert session.scalars(select(Participation)).all() == [place]
