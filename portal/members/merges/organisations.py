@@ -5,7 +5,8 @@ from datetime import date, datetime
 from enum import StrEnum
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, and_, delete, or_, select, true, update
+from sqlalchemy import ColumnElement, Select, and_, delete, exists, or_, select, true, update
+from sqlalchemy.orm import aliased
 
 from portal.core import clock
 from portal.core.errors import Refused
@@ -150,6 +151,7 @@ def absorb(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now
         db.session.execute(delete(AidHistory).where(AidHistory.organisation_id == survivor.id))
     voices.drop_unsent(survivor, duplicate, now=now)
     votes.lapse_second_votes(survivor, duplicate, now=now)
+    drop_shorter_extensions(survivor, duplicate)
     move_rows(survivor, duplicate)
     unite_links(survivor)
     cohorts.carry_agreements(survivor, duplicate)
@@ -278,6 +280,19 @@ def move_rows(survivor: Organisation, duplicate: Organisation) -> None:
             unite_registrations(event, survivor)
     renamed = update(Application).where(Application.organisation_id == survivor.id)
     db.session.execute(renamed.values(applicant_key=survivor.name_key))
+
+
+def drop_shorter_extensions(survivor: Organisation, duplicate: Organisation) -> None:
+    """Make way for the later deadline, where both were given more time for a call."""
+    other = aliased(DeadlineExtension)
+    longer = exists().where(
+        other.organisation_id == duplicate.id,
+        other.call_id == DeadlineExtension.call_id,
+        other.until > DeadlineExtension.until,
+    )
+    db.session.execute(
+        delete(DeadlineExtension).filter_by(organisation_id=survivor.id).where(longer)
+    )
 
 
 def rows_that_stay(survivor: Organisation) -> dict[str, ColumnElement[bool]]:

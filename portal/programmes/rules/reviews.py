@@ -5,6 +5,7 @@ from portal.core.wording import N_, Sentence
 from portal.models import (
     HIGHEST_SCORE,
     LOWEST_SCORE,
+    Actor,
     ApplicationRevision,
     ApplicationState,
     CommentRule,
@@ -16,6 +17,21 @@ from portal.models import (
 
 NOT_SCORED = Sentence(N_("Choose a number."))
 NOT_EXPLAINED = Sentence(N_("Write a sentence that says why."))
+
+
+def asks_for_ties(review: Review, *, actor: Actor) -> bool:
+    """Tell whether somebody has yet to say what ties them; anew once they join the applicant."""
+    has_joined = actor.is_own(review.application.organisation_id)
+    return not review.stage.blind and (has_joined or review.independent_since is None)
+
+
+def why_not_opened(review: Review) -> Sentence | None:
+    """Say that it is too late to begin reading: ties are looked for only while a stage goes on."""
+    application = review.application
+    in_review = application.state is ApplicationState.IN_REVIEW
+    if review.independent_since or (in_review and application.stage_id == review.stage_id):
+        return None
+    return Sentence(N_("This stage is over for the application, so you do not need to read it."))
 
 
 def not_editable(review: Review) -> Sentence | None:

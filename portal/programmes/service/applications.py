@@ -112,6 +112,7 @@ def submit(
         application.applicant_name = application.organisation.display_name
         application.applicant_key = application.organisation.name_key
     revision = make_revision(questionnaire, actor=actor, now=now)
+    copies.copy_conflicts(application, now=now)
     about = About(organisation_id=application.organisation_id, step=step)
     audit.record(ApplicationAction.SUBMITTED, application, actor=actor, now=now, about=about)
     mail.queue(*letters.receipt(application, queries.applicants_to_notify(application, now=now)))

@@ -61,6 +61,15 @@ def save_ties(ties: Sequence[DetectedTie], *, now: datetime) -> None:
     db.session.flush()
 
 
+def pause_reviews(ties: Sequence[DetectedTie]) -> None:
+    """Let whoever had begun to read wait until staff have judged a tie that was found since."""
+    if pairs := {(tie.application_id, tie.reviewer_id) for tie in ties if tie.kind}:
+        of_tied = Review.reviewer_id.in_({reviewer_id for _application, reviewer_id in pairs})
+        for review in review_queries.changeable_reviews(of_tied):
+            if (review.application_id, review.reviewer_id) in pairs:
+                review.independent_since = None
+
+
 def give(
     application: Application, reviewer: Reviewer, *, actor: Actor, now: datetime
 ) -> Review | None:
@@ -94,6 +103,7 @@ def share_out(stage: CallStage, *, seen: str, actor: Actor, now: datetime) -> in
     if seen != fingerprint(proposal):
         raise Mistake("seen", OTHERWISE)
     save_ties(pool.ties, now=now)
+    pause_reviews(pool.ties)
     save_reviews(stage, proposal, pool, actor=actor, now=now)
     counts = Counter(reviewer_id for _application, reviewer_id in proposal.pairs)
     for reviewer in review_queries.reviewers(stage):

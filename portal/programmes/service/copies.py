@@ -1,5 +1,7 @@
 """Copying from an earlier call, form version or application. The callers write the audit."""
 
+from datetime import datetime
+
 from sqlalchemy import select, update
 
 from portal.extensions import db
@@ -8,6 +10,8 @@ from portal.models import (
     Application,
     Call,
     CallStage,
+    ConflictOfInterest,
+    ConflictState,
     Criterion,
     FormVersion,
     Question,
@@ -102,3 +106,25 @@ def copy_question(question: Question, page: Section) -> Question:
     values = {name: getattr(question, name) for name in OF_A_QUESTION}
     values["options"] = [dict(option) for option in question.options]
     return Question(form_version_id=page.form_version_id, section_id=page.id, **values)
+
+
+def copy_conflicts(application: Application, *, now: datetime) -> None:
+    """Keep from an application whoever was kept from the applicant's last one to the same call."""
+    rows = (
+        select(ConflictOfInterest)
+        .join(ConflictOfInterest.application)
+        .where(
+            Application.call_id == application.call_id,
+            Application.organisation_id == application.organisation_id,
+        )
+    )
+    in_order = rows.order_by(Application.id == application.id, Application.id)
+    newest = {row.person_id: row for row in db.session.scalars(in_order)}
+    for old in newest.values():
+        if old.application_id != application.id and old.state is not ConflictState.CLEARED:
+            new = ConflictOfInterest(
+                application=application, person_id=old.person_id, kind=old.kind, source=old.source,
+                state=old.state, note=old.note, judged_at=old.judged_at,
+                judged_by_id=old.judged_by_id, created_at=now,
+            )  # fmt: skip
+            db.session.add(new)

@@ -43,7 +43,7 @@ from portal.programmes.rules.stages import next_stage
 from portal.programmes.service import corrections, offers, support
 from portal.programmes.service.copies import take_files_back
 from portal.programmes.service.permissions import require
-from portal.programmes.service.results import enter_stage
+from portal.programmes.service.results import drop_barred_score, enter_stage
 from portal.programmes.service.withdrawal import release_interview_time
 from portal.programmes.workflow import APPLICATION, DECISION
 
@@ -385,6 +385,7 @@ def assess_again(
         application.waiting_rank, application.closed_reason = None, ""
     application.save_reason(None)
     enter_first_stage(application)
+    drop_barred_score(application, actor=actor, now=now)
     take_files_back(application)
     about = About(organisation_id=application.organisation_id, step=step, note=reason)
     audit.record(ApplicationAction.ASSESSED_AGAIN, application, actor=actor, now=now, about=about)

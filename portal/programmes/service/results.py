@@ -6,12 +6,13 @@ from uuid import UUID
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.models import Actor, Application, CallStage, StageResult
+from portal.models import Actor, Application, CallStage, ConflictState, StageResult
 from portal.platform import audit
 from portal.platform.audit import About
 from portal.programmes import policy
 from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.queries import stages as queries
+from portal.programmes.queries.reviews import conflict_between
 from portal.programmes.rules import scores
 from portal.programmes.service.permissions import require
 
@@ -66,3 +67,12 @@ def agree_on_score(
     update_result(application.id, stage_id)
     about = About(internal=True)
     audit.record(ReviewAction.AGREED, application, actor=actor, now=now, about=about)
+
+
+def drop_barred_score(application: Application, *, actor: Actor, now: datetime) -> None:
+    """Take back an agreed score by somebody whose conflict was upheld after the decision."""
+    result = queries.result(application.id, application.stage_id) if application.stage_id else None
+    if result and result.agreed_by_id:
+        conflict = conflict_between(result.agreed_by_id, application.id)
+        if conflict and conflict.state is ConflictState.UPHELD:
+            agree_on_score(application, None, "", actor=actor, now=now)

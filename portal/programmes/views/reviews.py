@@ -77,14 +77,12 @@ def one_more(reviewer: Reviewer, form: KeyedButton) -> ResponseReturnValue:
 @bp.route("/reviews/<uuid:id>/ties", methods=["GET", "POST"])
 @allows(policy.reviews, on=queries.own_review, form=TieForm)
 def ties(review: Review, form: TieForm) -> ResponseReturnValue:
-    """Ask whether anything ties a reviewer to the applicant, before anything is read.
-
-    Whoever reads blind named their ties before, and must not learn here who applied.
-    """
-    if review.stage.blind:
+    """Ask whether anything ties a reviewer to the applicant, before anything is read."""
+    if review.stage.blind:  # they named their ties before, and must not learn here who applied
         return redirect(url_for(".review", id=review.id))
     if not form.accepted:
-        return form.page("programmes/reviews/ties.html", review=review)
+        closed = rules.why_not_opened(review)
+        return form.page("programmes/reviews/ties.html", review=review, closed=closed)
     tie = form.tie()
     conflicts.answer(review, tie, actor=current_actor(), now=request_time())
     if tie is None and review.independent_since:
@@ -101,7 +99,7 @@ def ties(review: Review, form: TieForm) -> ResponseReturnValue:
 @allows(policy.reviews, on=queries.own_review, form=ReviewForm)
 def review(review: Review, form: ReviewForm) -> ResponseReturnValue:
     """Read an application and score it."""
-    if not (review.independent_since or review.stage.blind):
+    if rules.asks_for_ties(review, actor=current_actor()):
         return redirect(url_for(".ties", id=review.id))
     if form.accepted:
         return save_review(review, form)

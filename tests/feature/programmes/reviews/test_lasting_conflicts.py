@@ -1,0 +1,152 @@
+"""Conflicts of interest and deadlines outlast a stage, a decision, a withdrawal and a merge."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import (
+    Application,
+    ApplicationDecision,
+    ApplicationState,
+    ConflictOfInterest,
+    Review,
+    StageResult,
+)
+from portal.programmes.jobs import lapse_drafts
+from tests.factories.base import days
+from tests.feature.members.test_merging_organisations import merged, staff
+from tests.feature.programmes.reviews.test_late_changes import case
+
+__all__ = ["case", "merged", "staff"]
+
+
+@pytest.fixture
+def decide(browser, session, team, colleague):
+    """Prepare, approve and publish a decision; the colleague stays signed in."""
+
+    def done(application, outcome):
+        browser.sign_in(team)
+        words = {"outcome": outcome, "feedback": "Thank you."}
+        browser.fill("programmes.prepare_decision", words, id=application.id)
+        decision = session.scalars(select(ApplicationDecision).filter_by(state="draft")).one()
+        browser.sign_in(colleague)
+        browser.fill("programmes.approve_decision", {}, id=decision.id)
+        browser.send("programmes.publish_decision", id=decision.id)
+
+    return done
+
+
+def give(browser, session, application, reviewer):
+    chosen = {"reviewer_id": str(reviewer.id)}
+    browser.send("programmes.application_reviews", chosen, id=application.id)
+    given = select(Review).filter_by(application_id=application.id, reviewer_id=reviewer.id)
+    return session.scalar(given)
+
+
+def give_time(browser, call, company):
+    until = f"{days(3):%Y-%m-%dT%H:%M}"
+    answers = {"organisation": company.display_name, "until": until, "reason": "You were ill."}
+    browser.fill("programmes.extensions", answers, id=call.id)
+
+
+def test_a_tie_that_is_not_judged_holds_when_the_application_goes_on(
+    browser, session, make, team, read, decide
+):
+    application, reviewer = read("Alfa", 80.0, 70.0)[0].application, read.reviewers[2]
+    make.CallStage(call=read.stage.call, position=2)
+    browser.sign_in(team)
+    review = give(browser, session, application, reviewer)
+    own = make.Affiliation(person=reviewer.person).organisation
+    make.Application(call=read.stage.call, organisation=own, sent=True)
+    browser.sign_in(reviewer.person)
+    browser.fill("programmes.ties", {"kind": "none"}, id=review.id)
+    browser.get("programmes.review", expect=302, id=review.id)
+    decide(application, "advance")
+    browser.sign_in(reviewer.person)
+    assert browser.get("programmes.reviews").select(f'a[href$="{review.id}"]')
+    assert "you do not need to read it" in browser.get("programmes.ties", id=review.id).text
+    browser.send("programmes.ties", {"kind": "none"}, id=review.id, expect=409)
+    assert session.scalars(select(ConflictOfInterest)).one().state == "open"
+    browser.get("programmes.review", expect=302, id=review.id)
+
+
+def test_an_agreed_score_goes_with_a_conflict_that_is_upheld_after_a_complaint(
+    browser, session, make, team, read, decide
+):
+    application = read("Alfa", 80.0, 70.0)[0].application
+    browser.sign_in(team)
+    own = give(browser, session, application, make.Reviewer(stage=read.stage, person=team))
+    browser.fill("programmes.agree_on_score", {"agreed": "5", "reason": "Poor"}, id=application.id)
+    browser.fill("programmes.ties", {"kind": "family", "note": "My former husband"}, id=own.id)
+    decide(application, "unsuccessful")
+    browser.press("programmes.reviewers", "May not read it", id=read.stage.id)
+    browser.fill("programmes.assess_again", {"reason": "You complained."}, id=application.id)
+    assert session.scalars(select(StageResult.score)).one() == 75
+
+
+def test_a_tie_that_sharing_out_finds_stops_a_review_that_was_begun(
+    browser, session, make, team, read, case
+):
+    reader = case.review.reviewer.person
+    own = make.Affiliation(person=reader).organisation
+    make.Application(call=read.stage.call, organisation=own, sent=True)
+    browser.sign_in(team)
+    browser.press("programmes.share_out", "Give it to them", id=read.stage.id)
+    browser.sign_in(reader)
+    assert "The team looks at your tie" in browser.get("programmes.reviews").text
+    score = {f"score_{read.stage.criteria[0].id.hex}": "5", "finished": "y"}
+    seen = {"edited_version": str(case.review.version)}
+    browser.send("programmes.review", score | seen, id=case.review.id)
+    assert session.scalars(select(StageResult.score)).one() is None
+
+
+def test_more_time_outlasts_a_merge_with_the_double_that_had_it_by_mistake(
+    browser, session, make, team, merged
+):
+    call = make.Call(closed=True)
+    make.questions(call, "short")
+    kept = make.Organisation(display_name="Nordlys Graphics")
+    lost = make.Organisation(display_name="Nordlys Grafikk")
+    draft = make.Application(call=call, organisation=lost, state=ApplicationState.LAPSED)
+    browser.sign_in(team)
+    give_time(browser, call, kept)
+    browser.press("programmes.extensions", "Take back", id=call.id)
+    give_time(browser, call, lost)
+    assert draft.state == "draft"
+    merged(lost, kept)
+    session.commit()
+    with browser.app.app_context():
+        lapse_drafts()
+    session.expire_all()
+    assert (draft.organisation_id, draft.state) == (kept.id, "draft")
+
+
+def test_an_upheld_conflict_holds_when_the_applicant_begins_again(
+    browser, session, make, team, read, case
+):
+    call, first, reviewer = read.stage.call, case.application, case.review.reviewer
+    call.closes_at = days(2)
+    browser.sign_in(reviewer.person)
+    browser.fill("programmes.ties", {"kind": "family", "note": "My sister"}, id=case.review.id)
+    browser.sign_in(team)
+    browser.press("programmes.reviewers", "May not read it", id=read.stage.id)
+    browser.sign_in(make.colleague(first.organisation, "administrator"))
+    browser.fill("programmes.withdraw", {}, id=first.id)
+    browser.press("programmes.application", "Begin again", id=first.id)
+    second = session.scalars(select(Application).filter_by(state="draft")).one()
+    browser.fill("programmes.section", {"answer_short": "Anew"}, id=second.id, position=1)
+    browser.fill("programmes.send", {"confirm": "y"}, id=second.id)
+    browser.sign_in(team)
+    browser.press("programmes.assess", "Take into assessment", id=second.id)
+    browser.press("programmes.share_out", "Give it to them", id=read.stage.id)
+    readers = session.scalars(select(Review.reviewer_id).filter_by(application_id=second.id))
+    assert reviewer.id not in readers.all()
+
+
+def test_who_joins_the_applicant_reads_no_further(browser, session, make, case):
+    reader = case.review.reviewer.person
+    make.Affiliation(person=reader, organisation=case.application.organisation)
+    browser.sign_in(reader)
+    browser.get("programmes.review", expect=302, id=case.review.id)
+    browser.fill("programmes.ties", {"kind": "none"}, id=case.review.id)
+    assert session.scalars(select(ConflictOfInterest.kind)).one() == "employment"
+    assert "The team looks at your tie" in browser.get("programmes.reviews").text
