@@ -76,7 +76,7 @@ HOLDINGS = (
         reason=ACCOUNTS,
         cleared={
             "name": "", "name_key": "", "email": erased_address_of(Delegate.id), "phone": "",
-            "title": "",
+            "title": "", "closed_reason": "", "reason_en": "", "reason_nb": "",
         },
     ),
     DataCategory(

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from portal.core import clock
 from portal.extensions import db
-from portal.models import Cluster, EmailAddress
+from portal.models import Cluster, EmailAddress, PrivacyRequest
 from portal.models.members.addresses import Delivery
 from tests.support.demo_portal import DemoPortal, load
 from tests.support.registers import Answers, registers
@@ -54,3 +54,18 @@ def bounce(session):
         session.commit()
 
     return mark
+
+
+@pytest.fixture
+def erase_on_request(another_browser, session, make):
+    def through_pages(person):
+        another_browser.sign_in(person)
+        another_browser.fill("members.ask_privacy", {"kind": "erase", "wish": "Please"})
+        id, words = session.scalar(select(PrivacyRequest.id)), {"words": "They called us back."}
+        another_browser.sign_in(make.staff("administrator"))
+        another_browser.fill("members.step_privacy_request", words, id=id, move="check")
+        another_browser.sign_in(make.staff("administrator"))
+        another_browser.fill("members.erase_person", {"sure": "y"}, id=id)
+        assert person.pseudonymised_at
+
+    return through_pages

@@ -16,11 +16,17 @@ from portal.models import (
     PORTAL,
     Affiliation,
     AssessmentExpert,
+    Ballot,
+    BallotOption,
     BodySeat,
     Delegate,
+    EmailAddress,
     Initiative,
     InitiativePerson,
     InitiativeState,
+    Invitation,
+    InvitationState,
+    Membership,
     Mentor,
     OfficePost,
     Person,
@@ -76,6 +82,7 @@ def belongs_nowhere(*, now: datetime) -> Sequence[ColumnElement[bool]]:
         ~is_recent(BodySeat),
         ~or_(*took_part),
         ~or_(*holds_something(since)),
+        ~or_(*is_still_needed(now=now)),
         ~was_mentor,
         ~awaits_answer,
     )
@@ -92,6 +99,21 @@ def holds_something(since: datetime) -> Sequence[ColumnElement[bool]]:
         exists().where(InitiativePerson.person_id == Person.id, in_role),
         exists().where(OfficePost.person_id == Person.id, in_post),
         exists().where(*is_booked, Delegate.created_at > since),
+    )
+
+
+def is_still_needed(*, now: datetime) -> Sequence[ColumnElement[bool]]:
+    """Return the ways to be needed by others: as a candidate, as invited, or for invoices."""
+    elections = select(Ballot.id).where(Ballot.closes_at > now - SILENCE)
+    invited = select(Invitation.email).where(
+        Invitation.state == InvitationState.PENDING, Invitation.expires_at > now
+    )
+    goes_on = or_(Membership.ends_on.is_(None), Membership.ends_on > now.date())
+    invoiced = select(Membership.billing_email).where(goes_on)
+    is_in_use = EmailAddress.address.in_(invited.union(invoiced))
+    return (
+        exists().where(BallotOption.person_id == Person.id, BallotOption.ballot_id.in_(elections)),
+        Person.id.in_(select(EmailAddress.person_id).where(is_in_use)),
     )
 
 

@@ -447,3 +447,18 @@ def test_a_closed_milestone_keeps_their_name(make, firm, leave):
     closed = make.Milestone(participation=place, owner_id=person.id, state="dropped")
     leave(person)
     assert closed.owner_id == person.id
+
+
+@pytest.mark.parametrize("by", ["staff", "themselves"])
+def test_a_lesser_role_for_the_last_administrator_who_is_reached_asks_for_a_successor(
+    browser, session, make, firm, boss, by
+):
+    browser.sign_in(make.staff("membership"))
+    if by == "themselves":
+        mark_address(browser, session, make.colleague(firm), "unreachable")
+        browser.sign_in(boss)
+    role = session.scalar(select(Affiliation).filter_by(person=boss))
+    browser.fill("members.change_role", {"role": "member"}, slug=firm.slug, id=role.id)
+    assert role.ends_at
+    waiting = select(Succession.role).filter_by(state="open")
+    assert session.scalars(waiting).all() == ["administrator"]

@@ -19,6 +19,7 @@ from portal.models import (
     FormerDelegate,
     Initiative,
     InitiativeState,
+    Invitation,
     Job,
     MergeRecord,
     OfficePost,
@@ -195,3 +196,54 @@ def test_the_last_letter_stays_until_it_has_left(app, session, make):
     with app.app_context():
         jobs.REGISTRY["members.forget_farewells"]()
     assert session.scalars(select(OutgoingMail.recipient)).all() == ["mina@example.org"]
+
+
+def test_an_unused_account_takes_no_address_for_invoices_from_a_member(make, clear_unused):
+    bookkeeper = make.Person(email="post@firm.example", created_at=days(-1000))
+    membership = make.Membership(billing_email=bookkeeper.email)
+    make.MembershipPeriod(membership=membership)
+    clear_unused()
+    assert membership.billing_email == "post@firm.example"
+
+
+def test_who_stands_for_election_is_not_unused(browser, make, clear_unused):
+    kari = make.Person(name="Kari Nes", created_at=days(-1000))
+    election = make.Ballot(
+        kind="election", state="draft", seats_body=make.Body(slug="board"),
+        opens_at=days(70), closes_at=days(77),
+    )  # fmt: skip
+    browser.sign_in(make.staff("membership"))
+    browser.fill("governance.candidates", {"address": kari.email}, id=election.id)
+    clear_unused()
+    assert kari.name == "Kari Nes"
+
+
+def test_who_was_invited_lately_is_not_unused(app, at, browser, session, make):
+    def clear(rule):
+        session.commit()
+        args = ["members", "retention", "--clear", "--rule", rule]
+        assert app.test_cli_runner().invoke(args=args).exit_code == 0
+        session.rollback()
+
+    make.Person(email="kari@home.example", created_at=days(-1000))
+    clear("dormant")
+    at(days(61))
+    firm = make.Organisation()
+    browser.sign_in(make.colleague(firm, "administrator"))
+    browser.fill("members.invite", {"email": "kari@home.example", "role": "member"}, slug=firm.slug)
+    clear("dormant_unanswered")
+    assert session.scalars(select(Invitation.email)).all() == ["kari@home.example"]
+
+
+def test_why_their_place_was_cancelled_is_erased_too(browser, make, erase_on_request):
+    firm = make.Organisation()
+    boss, kari = make.colleague(firm), make.colleague(firm, "member", name="Kari Nes")
+    who = {"organisation": firm, "person": kari, "name": kari.name, "email": kari.email}
+    hers = make.delegate(make.ticket(make.Event(), 9), **who)
+    browser.sign_in(make.staff("events"))
+    browser.fill("events.cancel", {"reason": "Kari Nes is on sick leave."}, id=hers.id)
+    erase_on_request(kari)
+    browser.sign_in(boss)
+    page = browser.get("events.delegate", id=hers.id).main.text
+    assert "Former member" in page
+    assert "sick leave" not in page

@@ -273,6 +273,8 @@ def change_role(
         about=affiliation_audit_context(new, actor=actor),
     )
     announce_role(new, actor=actor, now=now)
+    if row.role is AffiliationRole.ADMINISTRATOR:
+        successions.require_successor(row, cause=SuccessionCause.LEFT, now=now)
     return new
 
 

@@ -5,7 +5,10 @@ from sqlalchemy import select
 
 from portal.models import Affiliation, EmailAddress
 from tests.factories.base import days
+from tests.feature.members.conftest import PASSWORD, holder, letters, path_in
 from tests.feature.programmes.figures.request_steps import newest_link
+
+__all__ = ["holder", "letters"]
 
 
 @pytest.fixture
@@ -66,3 +69,23 @@ def test_a_link_ends_with_the_address_that_it_was_passed_on_to(
     browser.sign_out()
     browser.get("figures.answer", token=theirs, expect=404)
     browser.get("figures.answer", token=link)
+
+
+def test_a_link_ends_with_an_address_that_was_replaced_after_a_year(
+    browser, another_browser, session, make, holder, letters, company, link
+):
+    work, home = "kari@work.example", "kari@home.example"
+    kari = holder(email=work, last_signed_in_at=days(-400))
+    role = make.Affiliation(person=kari, organisation=company, role="member")
+    session.add(
+        EmailAddress(person=kari, address=home, domain="home.example", verified_at=days(-500))
+    )
+    browser.fill("figures.hand_over", {"email": work}, token=link)
+    hers = newest_link(session)
+    browser.fill("members.sign_in", {"email": home, "password": PASSWORD})
+    browser.press("members.confirm_address", home)
+    proof = path_in(letters(home)[-1], "/verify/").removeprefix("/verify/")
+    browser.fill("members.verify", token=proof)
+    browser.fill("members.end_affiliation", slug=company.slug, id=role.id)
+    assert role.ends_at
+    another_browser.get("figures.answer", token=hers, expect=404)
