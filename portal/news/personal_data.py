@@ -5,7 +5,14 @@ from sqlalchemy import ColumnElement, or_
 from portal.core import clock
 from portal.core.wording import N_
 from portal.models import Article, ArticleRevision, NewsFeed
-from portal.platform.personal_data import DataCategory, Erasure, by_person, register
+from portal.platform.personal_data import (
+    DataCategory,
+    DataSubject,
+    Erasure,
+    by_person,
+    mentioned_in,
+    register,
+)
 
 PUBLISHED = N_(
     "What was published, and who wrote it, is part of the public record of the cluster"
@@ -16,6 +23,12 @@ PUBLISHED = N_(
 def is_unread() -> ColumnElement[bool]:
     """Return what is true of an article that is not out: one that is scheduled, too."""
     return or_(Article.published_at.is_(None), Article.published_at > clock.now())
+
+
+def is_named_unread(whose: DataSubject) -> ColumnElement[bool]:
+    """Return the condition for their bylines that are not out; a proposal bears its company's."""
+    wrote_it = (Article.author_id == whose.id) & Article.proposed_for_id.is_(None)
+    return is_unread() & (wrote_it | mentioned_in(Article.byline)(whose))
 
 
 HOLDINGS = (
@@ -36,7 +49,7 @@ HOLDINGS = (
         key="unpublished_bylines",
         label=N_("Their name over news that was never published"),
         model=Article,
-        belongs_to=lambda whose: (Article.author_id == whose.id) & is_unread(),
+        belongs_to=is_named_unread,
         on_erasure=Erasure.NAMELESS,
         reason=N_("Nobody ever read it. The name goes, the text is the organisation’s."),
         cleared={"byline": ""},

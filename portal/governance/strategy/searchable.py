@@ -21,6 +21,9 @@ from portal.platform.language import LANGUAGES
 from portal.search import Document, Source, declare
 from portal.search.texts import in_both_languages, join_texts, plain, title_in
 
+#: The parts may have been read before one was added or removed.
+AFRESH = {"populate_existing": True}
+
 
 def init_app() -> None:
     """Register the sources of the search index."""
@@ -31,7 +34,7 @@ def init_app() -> None:
 def strategy_documents(ids: Sequence[UUID]) -> Iterator[Document]:
     """Make documents of versions of the strategy, with their aims."""
     rows = select(Strategy).where(Strategy.id.in_(ids)).options(selectinload(Strategy.aims))
-    for row in db.session.scalars(rows):
+    for row in db.session.scalars(rows, execution_options=AFRESH):
         yield from with_parts(row, row.aims, f"/strategy/versions/{row.id}", part_field="title")
 
 
@@ -66,7 +69,8 @@ def action_documents(ids: Sequence[UUID]) -> Iterator[Document]:
 def consultation_documents(ids: Sequence[UUID]) -> Iterator[Document]:
     """Make documents of consultations, with their questions."""
     rows = select(Consultation).where(Consultation.id.in_(ids))
-    for row in db.session.scalars(rows.options(selectinload(Consultation.questions))):
+    rows = rows.options(selectinload(Consultation.questions))
+    for row in db.session.scalars(rows, execution_options=AFRESH):
         yield from with_parts(row, row.questions, f"/consultations/{row.id}", part_field="label")
 
 

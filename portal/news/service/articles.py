@@ -147,6 +147,8 @@ def edit_text(
     newest = queries.newest_version(article)
     if is_same_text(newest, text):
         return newest
+    if address_follows_title(article, newest.title):  # or it would tell the first title
+        article.slug = address_for(text.title, own_id=article.id)
     revision = write(article, text, actor=actor, now=now)
     about = About(details={"number": revision.number})
     audit.record(NewsAction.WRITTEN, article, actor=actor, now=now, about=about)
@@ -219,6 +221,13 @@ def remember_address(article: Article, *, now: datetime) -> None:
     """Let the address that readers had lead to an article for good, also while it is put away."""
     if article.published_at is not None and queries.former_slug(article.slug) is None:
         db.session.add(ArticleSlug(slug=article.slug, article_id=article.id, created_at=now))
+
+
+def address_follows_title(article: Article, title: str) -> bool:
+    """Tell whether an address was made from the title, and no reader can have it yet."""
+    if article.published_at or queries.former_slug(article.slug):
+        return False
+    return article.slug == address_for(title, own_id=article.id)
 
 
 def address_for(title: str, *, own_id: UUID | None = None) -> str:

@@ -144,6 +144,8 @@ def archive(article: Article, *, version: int | None = None, actor: Actor, now: 
     if waits:
         letter = mails.put_away(article, queries.version_of_proposer(article).title)
         mail.queue(*mails.to_proposers(article, letter, now=now))
+    if article.published_at and article.published_at > now:  # its day will never have come
+        unpublish(article, now=now)
 
 
 def restore(article: Article, *, actor: Actor, now: datetime) -> None:

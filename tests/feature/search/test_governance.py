@@ -56,3 +56,11 @@ def test_a_resolution_of_the_members_is_found_in_its_readers_language(browser, f
     assert find("lighthouse") == {"Resolutions": ["Lighthouse fee"]}
     browser.language = "nb"
     assert find("betaler") == {"Vedtak": ["Fyravgift"]}
+
+
+def test_an_aim_is_found_as_soon_as_it_is_added(browser, find, index, make):
+    strategy = make.Strategy(title_en="Ahead", state="draft", resolution=None)
+    index()
+    browser.sign_in(make.staff("membership"))
+    browser.fill("governance.add_aim", {"title_en": "Quiet harbours"}, id=strategy.id)
+    assert find("harbours") == {"Strategy": ["Ahead"]}
