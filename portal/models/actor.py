@@ -69,6 +69,12 @@ class Actor:
         return next(iter(chosen or self.standings), None)
 
     @property
+    def may_own_tasks(self) -> bool:
+        """Whether they are staff, or have another seat than a member's in the assembly."""
+        everybodys = (BodyKind.ASSEMBLY, SeatRole.MEMBER)
+        return bool(self.staff) or any((s.kind, s.role) != everybodys for s in self.seats)
+
+    @property
     def is_staff_of_any(self) -> bool:
         """Whether this person works for the cluster in any role."""
         return bool(self.staff)

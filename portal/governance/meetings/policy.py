@@ -10,7 +10,9 @@ from portal.models import (
     Body,
     BodyMeeting,
     FollowUp,
+    GovernanceAudience,
     Recusal,
+    Resolution,
     StaffRole,
     WrittenAnswer,
 )
@@ -112,7 +114,8 @@ def portal_or_prepares(actor: Actor, thing: OfBody) -> bool:
 
 def sees_to(actor: Actor, follow_up: FollowUp) -> bool:
     """Who sees to it, and those who lead the body."""
-    return actor.id == follow_up.owner_id or prepares(actor, follow_up.resolution)
+    owns = actor.id == follow_up.owner_id and actor.may_own_tasks
+    return owns or prepares(actor, follow_up.resolution)
 
 
 def drops(actor: Actor, follow_up: FollowUp) -> bool:
@@ -123,3 +126,11 @@ def drops(actor: Actor, follow_up: FollowUp) -> bool:
 def is_inside(actor: Actor | None) -> bool:
     """People of members, staff and whoever has a seat: they read who sees to a resolution."""
     return actor is not None and (actor.is_of_member or actor.is_staff_of_any or bool(actor.seats))
+
+
+def reads_follow_up(actor: Actor | None, resolution: Resolution) -> bool:
+    """Those inside; of what a body keeps to itself, only its people and the office."""
+    if actor and resolution.audience is GovernanceAudience.BODY:
+        return attends(actor, resolution) or office(actor)
+    task = resolution.follow_up
+    return is_inside(actor) or bool(actor and task and task.owner_id == actor.id)

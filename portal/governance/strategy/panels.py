@@ -109,8 +109,10 @@ def closed_consultation(row: DeskRow) -> Line:
     )
 
 
-def silent_actions(*, actor: Actor, now: datetime) -> DeskQuery:
+def silent_actions(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the actor's actions in force that have no recent progress report."""
+    if not actor.may_own_tasks:
+        return None
     cutoff = rules.local_day(now=now) - UPDATE_EVERY
     of_action = StrategyReading.action_id == func.coalesce(
         StrategyAction.first_id, StrategyAction.id

@@ -28,7 +28,8 @@ def writes_strategy(
 
 def updates(actor: Actor, action: StrategyAction) -> bool:
     """Whoever answers for the action, who leads the body that drives it, and membership staff."""
-    return action.owner_id == actor.id or actor.leads(action.body_id) or office(actor)
+    owns = action.owner_id == actor.id and actor.may_own_tasks
+    return owns or actor.leads(action.body_id) or office(actor)
 
 
 def removes_readings(actor: Actor, action: StrategyAction) -> bool:

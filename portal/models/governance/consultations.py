@@ -25,9 +25,10 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
+from portal.core import clock
 from portal.models.actor import Actor
 from portal.models.base import Base, Row, WithReason
-from portal.models.governance.bodies import Body
+from portal.models.governance.bodies import Body, BodySeat, seat_is_held
 from portal.models.governance.strategies import StrategyAction, StrategyAim
 from portal.models.governance.strategy_words import (
     ConsultationQuestionKind,
@@ -180,8 +181,21 @@ def is_own(actor: Actor) -> ColumnElement[bool]:
         ConsultationResponse.sent_at.is_not(None),
         ConsultationResponse.consultation_id.in_(asks_their_body),
     )
+    seated = (
+        select(BodySeat.id)
+        .join(consultation_body, consultation_body.c.body_id == BodySeat.body_id)
+        .where(consultation_body.c.consultation_id == ConsultationResponse.consultation_id)
+        .where(BodySeat.organisation_id == ConsultationResponse.organisation_id)
+        .where(BodySeat.awaits_successor | and_(*seat_is_held(now=clock.now())))
+        .correlate(ConsultationResponse)
+    )
+    is_asked = or_(
+        ConsultationResponse.sent_at.is_not(None),
+        ConsultationResponse.consultation.has(Consultation.asks_members),
+        seated.exists(),
+    )
     return or_(
-        ConsultationResponse.organisation_id.in_(actor.organisation_ids),
+        and_(ConsultationResponse.organisation_id.in_(actor.organisation_ids), is_asked),
         and_(ConsultationResponse.person_id == actor.id, lasts),
     )
 

@@ -92,7 +92,7 @@ def resolution(resolution: Resolution) -> ResponseReturnValue:
         made_in=queries.where_made(resolution, actor=actor),
         votes=queries.named_votes(resolution, actor=actor),
         follow_up=follow_up,
-        is_inside=bool(moves) or policy.is_inside(actor),
+        is_inside=bool(moves) or policy.reads_follow_up(actor, resolution),
         moves={move.name for move in moves},
         entrusts=actor is not None
         and policy.prepares(actor, resolution)

@@ -123,7 +123,10 @@ def take_back(response: ConsultationResponse, *, actor: Actor, now: datetime) ->
 
 
 def has_no_seat(response: ConsultationResponse, *, now: datetime) -> bool:
-    """Tell whether a voice in person has outlived its seat: it lasts only while it is sent."""
+    """Tell whether a voice has outlived its seat: it lasts only while it is sent."""
+    if response.organisation_id and not response.consultation.asks_members:
+        asked = queries.organisations_to_ask(response.consultation, now=now)
+        return response.organisation_id not in asked
     person_id = response.person_id
     return bool(
         person_id and person_id not in queries.people_to_ask(response.consultation, now=now)

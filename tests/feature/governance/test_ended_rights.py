@@ -1,0 +1,76 @@
+"""Tasks and unused voices end with the seat that they came from."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.governance.strategy import jobs
+from portal.models import (
+    ConsultationResponse,
+    FollowUp,
+)
+from tests.factories.base import days
+from tests.factories.members import today
+
+
+@pytest.fixture
+def office(another_browser, make):
+    another_browser.sign_in(make.staff("membership"))
+    return another_browser
+
+
+@pytest.mark.parametrize("page", ["update_strategy_action", "remove_strategy_reading"])
+def test_who_has_left_changes_no_figure_of_the_strategy(browser, office, make, page):
+    action = make.StrategyAction(aim__strategy__audience="everybody")
+    office.send("governance.end_seat", id=make.BodySeat(person=action.owner).id)
+    assert "Whoever did has left." in office.get("site.desk").text
+    browser.sign_in(action.owner)
+    desk = browser.get("site.desk").text
+    office.fill("governance.update_strategy_action", {"value": "31"}, id=action.id)
+    told = {"value": "0", "read_on": str(today())}
+    browser.send(f"governance.{page}", told, id=action.id, expect=403)
+    assert "How far is" not in desk
+
+
+@pytest.mark.parametrize("page", ["consultation", "consultation_response"])
+def test_the_unused_voice_of_a_company_ends_with_its_seat(
+    app, browser, office, session, make, page
+):
+    firm, board = make.Organisation(), make.Body(audience="body")
+    gone = make.BodySeat(body=board, person=make.colleague(firm), organisation=firm)
+    stays = make.BodySeat(body=board).person
+    asked = make.Consultation(bodies=[board], asks_members=False, audience="body")
+    question = make.ConsultationQuestion(consultation=asked)
+    session.commit()
+    with app.app_context():
+        jobs.invite()
+    office.send("governance.end_seat", id=gone.id)
+    voices = {row.person_id: row for row in session.scalars(select(ConsultationResponse))}
+    browser.sign_in(gone.person)
+    if page == "consultation_response":
+        answer = {f"answer_{question.id.hex}": "Keep us.", "edited_version": voices[None].version}
+        browser.send(f"governance.{page}", answer, id=voices[None].id, expect=404)
+        return
+    voices[stays.id].sent_at, asked.closes_on = days(-3), days(-2).date()
+    thought = make.ConsultationAnswer(
+        response=voices[stays.id], question=question, text="Sue them.", outcome="taken_up"
+    )
+    office.press("governance.consultation", "Publish what became of it", id=asked.id)
+    assert "Sue them." in office.get("governance.consultation_thought", id=thought.id).text
+    browser.get("governance.consultation_thought", id=thought.id, expect=404)
+
+
+@pytest.mark.parametrize("step", ["reads", "reopens"])
+def test_who_has_left_sees_to_a_resolution_no_more(browser, office, session, make, step):
+    seat = make.BodySeat(body__audience="body")
+    made = make.Resolution(body=seat.body, audience="body")
+    office.fill("governance.entrust_resolution", {"owner_id": str(seat.person_id)}, id=made.id)
+    office.send("governance.end_seat", id=seat.id)
+    browser.sign_in(seat.person)
+    desk = browser.get("site.desk").text
+    office.fill("governance.resolution", {"note": "Settled for two millions."}, id=made.id)
+    if step == "reads":
+        assert "two millions" not in browser.get("governance.resolution", id=made.id).text
+    else:
+        browser.send("governance.reopen_follow_up", id=made.id, expect=403)
+    assert session.scalar(select(FollowUp.note)) == "Settled for two millions."
+    assert "To do:" not in desk
