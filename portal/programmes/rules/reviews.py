@@ -19,17 +19,27 @@ NOT_SCORED = Sentence(N_("Choose a number."))
 NOT_EXPLAINED = Sentence(N_("Write a sentence that says why."))
 
 
+def stage_goes_on(review: Review) -> bool:
+    """Tell whether an application is still assessed in the stage of a review."""
+    application = review.application
+    in_review = application.state is ApplicationState.IN_REVIEW
+    return in_review and application.stage_id == review.stage_id
+
+
+def has_joined(review: Review, *, actor: Actor) -> bool:
+    """Tell whether a reviewer belongs to the applicant while their stage goes on."""
+    return actor.is_own(review.application.organisation_id) and stage_goes_on(review)
+
+
 def asks_for_ties(review: Review, *, actor: Actor) -> bool:
     """Tell whether somebody has yet to say what ties them; anew once they join the applicant."""
-    has_joined = actor.is_own(review.application.organisation_id)
-    return not review.stage.blind and (has_joined or review.independent_since is None)
+    is_unclear = review.independent_since is None or has_joined(review, actor=actor)
+    return is_unclear and not review.stage.blind
 
 
 def why_not_opened(review: Review) -> Sentence | None:
     """Say that it is too late to begin reading: ties are looked for only while a stage goes on."""
-    application = review.application
-    in_review = application.state is ApplicationState.IN_REVIEW
-    if review.independent_since or (in_review and application.stage_id == review.stage_id):
+    if review.independent_since or stage_goes_on(review):
         return None
     return Sentence(N_("This stage is over for the application, so you do not need to read it."))
 
@@ -39,9 +49,7 @@ def not_editable(review: Review) -> Sentence | None:
     application = review.application
     if review.reviewer.state is not ReviewerState.READY:
         return Sentence(N_("You do not read in this stage any more."))
-    if application.state is not ApplicationState.IN_REVIEW or (
-        application.stage_id != review.stage_id
-    ):
+    if not stage_goes_on(review):
         return Sentence(N_("This stage is over for the application. Your review stays as it is."))
     decision = application.pending_decision if review.submitted_at else None
     if decision and decision.state is DecisionState.APPROVED:

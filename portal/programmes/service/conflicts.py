@@ -31,7 +31,7 @@ from portal.programmes.queries import assignment as assignment_queries
 from portal.programmes.queries import reviews as queries
 from portal.programmes.queries.decisions import lock_pending_decision
 from portal.programmes.queries.stages import stage_result
-from portal.programmes.rules.reviews import why_not_opened
+from portal.programmes.rules.reviews import has_joined, why_not_opened
 from portal.programmes.service import assignment, decisions, results, reviews
 from portal.programmes.service.permissions import require
 from portal.programmes.workflow import CONFLICT
@@ -55,18 +55,24 @@ def answer(review: Review, tie: ConflictDetails | None, *, actor: Actor, now: da
     What the portal knows of counts, too. Whoever is tied reads on once staff have judged it.
     """
     require(policy.reviews(actor, review))
-    source = ConflictSource.REVIEWER
-    if tie is None and actor.is_own(review.application.organisation_id):
-        tie, source = ConflictDetails(kind=ConflictKind.EMPLOYMENT), ConflictSource.PORTAL
     if tie is None:
         if reason := why_not_opened(review):
             raise Refused(reason)
+        note_own_company(review, actor=actor, now=now)
         detected = assignment_queries.tie_between(review.reviewer, review.application)
         assignment.save_ties([detected] if detected else [], now=now)
         review.independent_since = None if detected else now
         return
     review.independent_since = None
+    source = ConflictSource.REVIEWER
     declare_conflict(review.application, actor.id, tie, source=source, actor=actor, now=now)
+
+
+def note_own_company(review: Review, *, actor: Actor, now: datetime) -> None:
+    """Let staff judge, also once more, where a reviewer has joined the applicant."""
+    if has_joined(review, actor=actor):
+        tie, source = ConflictDetails(kind=ConflictKind.EMPLOYMENT), ConflictSource.PORTAL
+        declare_conflict(review.application, actor.id, tie, source=source, actor=actor, now=now)
 
 
 def save_new_ties(person_id: UUID, *, now: datetime) -> None:

@@ -120,6 +120,7 @@ def save_review(review: Review, form: ReviewForm) -> ResponseReturnValue:
     service.fill_in(
         review, form.opinion(), finished=finished, version=version, actor=actor, now=now
     )
+    conflicts.note_own_company(review, actor=actor, now=now)  # nobody asks in a blind stage
     if review.state is not ReviewState.SUBMITTED:
         flash(_("Saved. Tick “My review is finished” when it is."))
         return redirect(url_for(".review", id=review.id))

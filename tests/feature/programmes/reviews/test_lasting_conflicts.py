@@ -11,6 +11,7 @@ from portal.models import (
     Review,
     StageResult,
 )
+from portal.platform import files
 from portal.programmes.jobs import lapse_drafts
 from tests.factories.base import days
 from tests.feature.members.test_merging_organisations import merged, staff
@@ -140,6 +141,8 @@ def test_an_upheld_conflict_holds_when_the_applicant_begins_again(
     browser.press("programmes.share_out", "Give it to them", id=read.stage.id)
     readers = session.scalars(select(Review.reviewer_id).filter_by(application_id=second.id))
     assert reviewer.id not in readers.all()
+    rows = browser.get("programmes.reviewers", id=read.stage.id).select("#conflicts ~ div li")
+    assert ["Withdrawn" in row.text for row in rows] == [False, True]
 
 
 def test_who_joins_the_applicant_reads_no_further(browser, session, make, case):
@@ -150,3 +153,50 @@ def test_who_joins_the_applicant_reads_no_further(browser, session, make, case):
     browser.fill("programmes.ties", {"kind": "none"}, id=case.review.id)
     assert session.scalars(select(ConflictOfInterest.kind)).one() == "employment"
     assert "The team looks at your tie" in browser.get("programmes.reviews").text
+
+
+@pytest.mark.parametrize("why", ["joined", "too_late"])
+def test_who_may_not_read_gets_no_file(app, browser, make, read, case, why):
+    application, review = case.application, case.review
+    form = make.questions(make.Call(), "file")
+    stored = make.StoredFile(owner_type="application", owner_id=application.id)
+    with app.app_context():
+        files.store().put(stored.key, b"%PDF-1.4 budget")
+    review.revision = make.ApplicationRevision(
+        application_id=application.id, form_version_id=form.id, number=2,
+        answers={"file": str(stored.id)}, submitted_by_id=review.revision.submitted_by_id,
+    )  # fmt: skip
+    if why == "joined":
+        make.Affiliation(person=review.reviewer.person, organisation=application.organisation)
+    else:
+        review.independent_since = None
+        application.stage = make.CallStage(call=read.stage.call, position=2)
+    browser.sign_in(review.reviewer.person)
+    browser.get("programmes.review", id=review.id, expect=302)
+    address = browser.address("programmes.review_file", id=review.id, key="file")
+    browser.open("GET", address, expect=403)
+    assert b"budget" not in browser.response.data
+
+
+def test_staff_hear_of_who_scores_a_new_employer_in_a_blind_stage(
+    browser, session, make, read, case
+):
+    read.stage.blind, reader = True, case.review.reviewer.person
+    make.Affiliation(person=reader, organisation=case.application.organisation)
+    browser.sign_in(reader)
+    score = {f"score_{read.stage.criteria[0].id.hex}": "5", "finished": "y"}
+    score["edited_version"] = str(case.review.version)
+    browser.send("programmes.review", score, id=case.review.id)
+    assert session.scalars(select(ConflictOfInterest.state)).one() == "open"
+
+
+def test_who_is_hired_after_the_decision_has_no_conflict_by_looking_back(
+    browser, session, make, read, decide
+):
+    review = read("Alfa", 80.0, 70.0)[0]
+    review.independent_since = days(-2)
+    decide(review.application, "unsuccessful")
+    make.Affiliation(person=review.reviewer.person, organisation=review.application.organisation)
+    browser.sign_in(review.reviewer.person)
+    browser.get("programmes.review", id=review.id, expect=200)
+    assert session.scalars(select(ConflictOfInterest.state)).all() == []
