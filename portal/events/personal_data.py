@@ -1,10 +1,11 @@
 """What this room keeps about people."""
 
-from sqlalchemy import ColumnElement, func, select
+from sqlalchemy import ColumnElement, case, exists, func, select
 
 from portal.core.wording import N_
 from portal.events.queries.delegates import PASSED_ON
 from portal.models import (
+    Affiliation,
     CalendarFeed,
     Delegate,
     DelegateHistory,
@@ -29,6 +30,11 @@ ACCOUNTS = N_(
     " (bokføringsloven § 13). Name, address, phone and title go."
 )
 EVENT_TITLE = func.coalesce(func.nullif(Event.title_en, ""), Event.title_nb)
+STILL_THEIRS = Registration.organisation_id.is_(None) | exists().where(
+    Affiliation.person_id == Registration.registered_by_id,
+    Affiliation.organisation_id == Registration.organisation_id,
+    Affiliation.ends_at.is_(None),
+)
 OF_COMPANY = N_("The registration is the organisation’s. The note goes.")
 
 
@@ -109,7 +115,8 @@ HOLDINGS = (
         belongs_to=by_person(Registration.registered_by_id),
         exported=(
             EVENT_TITLE.label("event"), Organisation.display_name.label("organisation"),
-            Registration.purchase_reference, Registration.note, Registration.created_at,
+            case((STILL_THEIRS, Registration.purchase_reference)).label("purchase_reference"),
+            Registration.note, Registration.created_at,
         ),
         joined=lambda rows: rows.join(Event, Event.id == Registration.event_id).outerjoin(
             Organisation, Organisation.id == Registration.organisation_id

@@ -1,10 +1,11 @@
 """The personal data that the programmes store."""
 
-from sqlalchemy import ColumnElement, SQLColumnExpression, and_, func, or_, select
+from sqlalchemy import ColumnElement, SQLColumnExpression, and_, case, exists, func, or_, select
 
 from portal.core.wording import N_
 from portal.extensions import db
 from portal.models import (
+    Affiliation,
     Application,
     ApplicationMessage,
     Call,
@@ -67,6 +68,11 @@ class PassedOnLinks(DataCategory):
 
 COMPANY = Organisation.display_name.label("organisation")
 CALL_TITLE = func.coalesce(func.nullif(Call.title_en, ""), Call.title_nb)
+LEAD_BELONGS = exists().where(
+    Affiliation.person_id == Application.lead_id,
+    Affiliation.organisation_id == Application.organisation_id,
+    Affiliation.ends_at.is_(None),
+)
 CATEGORIES = (
     DataCategory(
         key="applications",
@@ -76,8 +82,10 @@ CATEGORIES = (
         belongs_to=by_person(Application.lead_id),
         exported=(
             Application.reference, CALL_TITLE.label("call"),
-            Organisation.display_name.label("organisation"), Application.state,
-            Application.submitted_at, Application.created_at, Application.figures_agreed_at,
+            Organisation.display_name.label("organisation"),
+            case((LEAD_BELONGS, Application.state)).label("state"),
+            case((LEAD_BELONGS, Application.submitted_at)).label("submitted_at"),
+            Application.created_at, Application.figures_agreed_at,
         ),
         joined=lambda rows: rows.join(Call, Call.id == Application.call_id).join(
             Organisation, Organisation.id == Application.organisation_id

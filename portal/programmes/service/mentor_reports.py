@@ -17,10 +17,11 @@ from portal.programmes.queries.mentor_people import (
     people_of_company,
     people_of_session,
 )
+from portal.programmes.queries.mentorings import mentorings_of_company
 from portal.programmes.rules.mentor_sessions import agreed_points, effective_outcome, is_confirmed
 from portal.programmes.service import milestones
 from portal.programmes.service.locks import require_in_cohort
-from portal.programmes.service.mentor_sessions import record
+from portal.programmes.service.mentor_sessions import ENDED, local_day, record
 from portal.programmes.service.milestones import MilestoneWords
 from portal.programmes.service.permissions import require
 from portal.programmes.workflow import MENTOR_SESSION
@@ -146,6 +147,16 @@ def why_planned(session: MentorSession) -> Sentence | None:
     return PLANNED if session.planned_at else None
 
 
+def is_former_mentor(session: MentorSession, *, actor: Actor) -> bool:
+    """Tell whether somebody held this hour, and has left the pool or the company since."""
+    place = session.participation
+    if place is None or policy.takes_part(actor, place):
+        return False
+    ends = [each.ended_on for each in mentorings_of_company(place, actor=actor)]
+    has_parted = all(ends) and any(day and day >= local_day(session.starts_at) for day in ends)
+    return has_parted or session.mentor.ended_on is not None
+
+
 def plan_agreed(session: MentorSession, due_on: date, *, actor: Actor, now: datetime) -> int:
     """Make milestones of all that was agreed, once; return how many."""
     require(policy.arranges(actor, session))
@@ -156,6 +167,8 @@ def plan_agreed(session: MentorSession, due_on: date, *, actor: Actor, now: date
     if participation is None or session.state is not SessionState.HELD or not points:
         raise Refused(NOTHING_AGREED)
     require_in_cohort(participation)
+    if is_former_mentor(session, actor=actor):
+        raise Refused(ENDED)
     goals = [MilestoneWords(title=point, due_on=due_on) for point in points]
     planned = [milestones.add(participation, words, actor=actor, now=now) for words in goals]
     milestones.announce(planned, actor=actor, now=now)

@@ -59,6 +59,7 @@ def session(session: MentorSession) -> ResponseReturnValue:
     moves = MENTOR_SESSION.open_to(session, actor=actor)
     agreed = rules.agreed_points(session.agreed)
     plans = agreed and rules.can_be_planned(session) and policy.arranges(actor, session)
+    plans = plans and not mentor_reports.is_former_mentor(session, actor=actor)
     return render_template(
         "programmes/mentors/session.html",
         session=session,
