@@ -27,6 +27,7 @@ from portal.models import (
     Invitation,
     InvitationState,
     Membership,
+    MembershipPeriod,
     Mentor,
     OfficePost,
     Person,
@@ -109,7 +110,8 @@ def is_still_needed(*, now: datetime) -> Sequence[ColumnElement[bool]]:
         Invitation.state == InvitationState.PENDING, Invitation.expires_at > now
     )
     goes_on = or_(Membership.ends_on.is_(None), Membership.ends_on > now.date())
-    invoiced = select(Membership.billing_email).where(goes_on)
+    is_recent = Membership.periods.any(MembershipPeriod.to_on > (now - SILENCE).date())
+    invoiced = select(Membership.billing_email).where(goes_on, is_recent)
     is_in_use = EmailAddress.address.in_(invited.union(invoiced))
     return (
         exists().where(BallotOption.person_id == Person.id, BallotOption.ballot_id.in_(elections)),

@@ -87,15 +87,16 @@ class CohortSession(Row):
     def visible_to(cls, actor: Actor) -> Select[CohortSession]:
         """Select what this person may see: programme staff all, companies their cohorts'.
 
-        One that left early sees those that were held or cancelled by its last day.
+        One that left early sees those that were held before its last day, or cancelled by then.
         """
         if actor.works_on(StaffRole.PROGRAMMES):
             return select(cls)
         left = (ParticipationState.LEFT_EARLY, ParticipationState.TERMINATED)
-        over_on = func.date(func.coalesce(cls.cancelled_at, cls.starts_at))
+        was_held = func.date(cls.starts_at) < Participation.left_on
+        was_cancelled = func.date(cls.cancelled_at) <= Participation.left_on
         own = Participation.visible_to(actor).where(
             Participation.cohort_id == cls.cohort_id,
-            Participation.state.not_in(left) | (Participation.left_on >= over_on),
+            Participation.state.not_in(left) | was_held | was_cancelled,
         )
         return select(cls).where(own.exists())
 

@@ -121,6 +121,7 @@ def call_back(article: Article, *, actor: Actor, now: datetime) -> None:
     if article.proposed_for_id:  # the day that was planned stands in the letter
         letter = mails.called_back(article, queries.version_of_proposer(article).title)
         letters = mails.to_proposers(article, letter, now=now)
+    remember_address(article, now=now)  # it may have been given out
     step = ARTICLE.make("call_back", article, actor=actor, now=now)
     unpublish(article, now=now)
     audit.record(NewsAction.CALLED_BACK, article, actor=actor, now=now, about=About(step=step))
@@ -145,6 +146,7 @@ def archive(article: Article, *, version: int | None = None, actor: Actor, now: 
         letter = mails.put_away(article, queries.version_of_proposer(article).title)
         mail.queue(*mails.to_proposers(article, letter, now=now))
     if article.published_at and article.published_at > now:  # its day will never have come
+        remember_address(article, now=now)
         unpublish(article, now=now)
 
 

@@ -1,18 +1,19 @@
 """What staff write to companies of a cohort."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID, uuid5
 
+from sqlalchemy import select
+
 from portal.core.errors import NotAllowed, Refused
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
-from portal.models import Actor, Cohort, Participation, Reminder
+from portal.models import Actor, Cohort, Participation, Person, Reminder
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
-from portal.platform.reminders import was_reminded
 from portal.programmes import policy
 from portal.programmes.audit_actions import CohortAction
 from portal.programmes.mails import cohort_letters as letters
@@ -20,8 +21,10 @@ from portal.programmes.queries.cohort_companies import chosen_companies, people_
 from portal.programmes.queries.cohorts import lock_cohort
 
 NOBODY = Sentence(N_("None of these companies takes part any more. Look at the list again."))
-#: The reminder rule that marks a letter as sent.
+#: How the reminder rules begin that mark a letter as sent to somebody.
 SENT = "cohort-letter"
+
+Readers = Mapping[UUID, Sequence[Person]]
 
 
 @dataclass(frozen=True)
@@ -41,7 +44,7 @@ def write_to_companies(
     actor: Actor,
     now: datetime,
 ) -> MailingResult:
-    """Write to companies of a cohort; the same letter to the same people goes out once a day."""
+    """Write to companies of a cohort; the same letter to the same ones goes out once a day."""
     if not policy.runs(actor, cohort):
         raise NotAllowed
     lock_cohort(cohort.id)
@@ -49,18 +52,24 @@ def write_to_companies(
     if not companies:
         raise Refused(NOBODY)
     people = people_to_notify(companies, now=now)
-    result = MailingResult(
-        people=sum(len(several) for several in people.values()),
-        without=[each for each in companies if not people[each.id]],
+    without = [each for each in companies if not people[each.id]]
+    to = sorted(str(each.id) for each in companies)
+    new = claim_readers(
+        uuid5(cohort.id, repr((today(now=now), subject, text, to))), people, now=now
     )
-    to = sorted((each.id, sorted(one.id for one in people[each.id])) for each in companies)
-    key = uuid5(cohort.id, repr((today(now=now), subject, text, to)))
-    if was_reminded(key, SENT):
-        return result
-    db.session.add(Reminder(subject_id=key, rule=SENT, sent_at=now))
+    if not any(new.values()):  # a second click is told what the first did
+        return MailingResult(people=sum(map(len, people.values())), without=without)
     about = About(note=subject.en or subject.nb, details={"companies": len(companies)})
     audit.record(CohortAction.WRITTEN_TO, cohort, actor=actor, now=now, about=about)
     for each in companies:
-        theirs = people[each.id]
-        mail.queue(*letters.letters(each, theirs, subject=subject, text=text, writer=actor))
-    return result
+        mail.queue(*letters.letters(each, new[each.id], subject=subject, text=text, writer=actor))
+    return MailingResult(people=sum(map(len, new.values())), without=without)
+
+
+def claim_readers(key: UUID, people: Readers, *, now: datetime) -> Readers:
+    """Return, by company, who has not had a letter yet, and note that they get it now."""
+    sent = set(db.session.scalars(select(Reminder.rule).filter_by(subject_id=key)))
+    new = {id: [p for p in ours if f"{SENT}:{p.id}" not in sent] for id, ours in people.items()}
+    rules = {f"{SENT}:{person.id}" for ours in new.values() for person in ours}
+    db.session.add_all(Reminder(subject_id=key, rule=rule, sent_at=now) for rule in rules)
+    return new

@@ -226,3 +226,13 @@ def test_who_left_and_came_back_within_a_period_is_a_member(browser, session, br
     bring(*rows)
     assert len(going_on(session)) == 1
     assert once == going_on(session), said
+
+
+def test_the_preview_promises_no_second_membership_within_the_first(bring):
+    year = ["Fjord", "gull", "2025-01-01", "2025-12-31"]
+    row = bring(
+        [*SPELL, "Kontaktperson", "E-post"],
+        [*year, "2025-06-30", "Kari Ås", "kari@fjord.example"],
+        [*year, "", "Ola Li", "ola@fjord.example"],
+    )
+    assert row.tallies["refused"] == 0, "the preview promised what was then refused"

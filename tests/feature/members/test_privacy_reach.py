@@ -1,6 +1,6 @@
 """An erasure reaches what was written under an earlier name or address, and nobody else."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 from sqlalchemy import select
@@ -247,3 +247,11 @@ def test_why_their_place_was_cancelled_is_erased_too(browser, make, erase_on_req
     page = browser.get("events.delegate", id=hers.id).main.text
     assert "Former member" in page
     assert "sick leave" not in page
+
+
+def test_a_membership_that_lapsed_years_ago_keeps_no_account(make, clear_unused):
+    person = make.Person(email="kari@firm.example", created_at=days(-3000))
+    membership = make.Membership(billing_email=person.email)
+    make.MembershipPeriod(membership=membership, from_on=date(2019, 1, 1), to_on=date(2020, 1, 1))
+    clear_unused()
+    assert person.pseudonymised_at

@@ -65,3 +65,16 @@ def test_an_address_that_was_chosen_or_published_stays(desk, session):
     for title in ("Chosen", "Fourth"):
         desk.fill("news.edit_text", {"title": title}, id=article.id)
     assert article.slug == "chosen"
+
+
+def test_a_story_that_is_brought_back_keeps_the_address_that_was_given_out(desk, session):
+    article = written(desk, session, title="A ferry sails")
+    desk.fill("news.edit_details", {"slug": "a-ferry-sails"}, id=article.id)
+    publish(desk, article, at=f"{days(3):%Y-%m-%dT%H:%M}")
+    assert "/news/a-ferry-sails" in desk.get("news.article", id=article.id).text
+    desk.fill("news.archive", id=article.id)
+    desk.press("news.article", "Bring back", id=article.id)
+    desk.fill("news.edit_text", {"title": "A ferry sails alone"}, id=article.id)
+    publish(desk, article)
+    desk.get("news.story", slug="a-ferry-sails")
+    assert article.slug == "a-ferry-sails"

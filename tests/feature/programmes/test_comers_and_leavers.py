@@ -79,3 +79,23 @@ def test_a_wrong_company_that_came_to_no_session_is_still_taken_out(
     mistake = {"reason": "Another was meant.", "by_mistake": "y"}
     browser.fill("programmes.end_participation", mistake, id=wrong.id)
     assert session.scalars(select(Participation)).all() == [place]
+
+
+def test_a_letter_sent_again_reaches_nobody_twice(browser, make, cohort, place, session):
+    other = make.Participation(cohort=cohort, state="active", joined_on=cohort.starts_on)
+    boss, liv = make.colleague(other.organisation), make.colleague(place.organisation, "member")
+    letter = {"subject": "Demo day", "text": "Bring slides."}
+    browser.fill("programmes.write_to_companies", letter, id=cohort.id)
+    browser.fill("programmes.name_responsible", {"responsible_id": str(liv.id)}, id=place.id)
+    browser.fill("programmes.write_to_companies", letter, id=cohort.id)
+    assert mails(session).count((boss.email, "Demo day")) == 1
+
+
+def test_who_is_out_before_the_first_day_does_not_read_the_kick_off(browser, make, cohort, place):
+    cohort.state, place.state = "planned", "onboarding"
+    cohort.starts_on = place.joined_on = days(20).date()
+    founder = make.colleague(place.organisation)
+    browser.fill("programmes.end_participation", {"reason": "Broke confidence."}, id=place.id)
+    kick_off = make.CohortSession(cohort=cohort, starts_at=days(20))
+    browser.sign_in(founder)
+    browser.get("programmes.cohort_session", id=kick_off.id, expect=404)
