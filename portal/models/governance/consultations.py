@@ -172,6 +172,19 @@ class ConsultationResponse(Row):
         return select(cls).where(is_own(actor))
 
 
+def keeps_seat(*, now: datetime) -> ColumnElement[bool]:
+    """Return what is true of a voice whose organisation holds or refills a seat that is asked."""
+    seated = (
+        select(BodySeat.id)
+        .join(consultation_body, consultation_body.c.body_id == BodySeat.body_id)
+        .where(consultation_body.c.consultation_id == ConsultationResponse.consultation_id)
+        .where(BodySeat.organisation_id == ConsultationResponse.organisation_id)
+        .where(BodySeat.awaits_successor | and_(*seat_is_held(now=now)))
+        .correlate(ConsultationResponse)
+    )
+    return seated.exists()
+
+
 def is_own(actor: Actor) -> ColumnElement[bool]:
     """Return what is true of a voice that somebody has; an unused one ends with their seat."""
     asks_their_body = select(consultation_body.c.consultation_id).where(
@@ -181,18 +194,10 @@ def is_own(actor: Actor) -> ColumnElement[bool]:
         ConsultationResponse.sent_at.is_not(None),
         ConsultationResponse.consultation_id.in_(asks_their_body),
     )
-    seated = (
-        select(BodySeat.id)
-        .join(consultation_body, consultation_body.c.body_id == BodySeat.body_id)
-        .where(consultation_body.c.consultation_id == ConsultationResponse.consultation_id)
-        .where(BodySeat.organisation_id == ConsultationResponse.organisation_id)
-        .where(BodySeat.awaits_successor | and_(*seat_is_held(now=clock.now())))
-        .correlate(ConsultationResponse)
-    )
     is_asked = or_(
         ConsultationResponse.sent_at.is_not(None),
         ConsultationResponse.consultation.has(Consultation.asks_members),
-        seated.exists(),
+        keeps_seat(now=clock.now()),
     )
     return or_(
         and_(ConsultationResponse.organisation_id.in_(actor.organisation_ids), is_asked),

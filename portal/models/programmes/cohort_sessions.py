@@ -87,12 +87,13 @@ class CohortSession(Row):
     def visible_to(cls, actor: Actor) -> Select[CohortSession]:
         """Select what this person may see: programme staff all, companies their cohorts'.
 
-        One that left early sees those that were held before its last day, or cancelled by then.
+        One that left early sees those that were held or cancelled by its last day.
         """
         if actor.works_on(StaffRole.PROGRAMMES):
             return select(cls)
         left = (ParticipationState.LEFT_EARLY, ParticipationState.TERMINATED)
-        was_held = func.date(cls.starts_at) < Participation.left_on
+        had_begun = Participation.left_on > Participation.joined_on
+        was_held = had_begun & (func.date(cls.starts_at) <= Participation.left_on)
         was_cancelled = func.date(cls.cancelled_at) <= Participation.left_on
         own = Participation.visible_to(actor).where(
             Participation.cohort_id == cls.cohort_id,

@@ -121,7 +121,6 @@ def call_back(article: Article, *, actor: Actor, now: datetime) -> None:
     if article.proposed_for_id:  # the day that was planned stands in the letter
         letter = mails.called_back(article, queries.version_of_proposer(article).title)
         letters = mails.to_proposers(article, letter, now=now)
-    remember_address(article, now=now)  # it may have been given out
     step = ARTICLE.make("call_back", article, actor=actor, now=now)
     unpublish(article, now=now)
     audit.record(NewsAction.CALLED_BACK, article, actor=actor, now=now, about=About(step=step))

@@ -5,11 +5,13 @@ from sqlalchemy import select
 
 from portal.governance.strategy import jobs
 from portal.models import (
+    Affiliation,
     ConsultationResponse,
     FollowUp,
 )
 from tests.factories.base import days
 from tests.factories.members import today
+from tests.feature.programmes.records import mails
 
 
 @pytest.fixture
@@ -74,3 +76,33 @@ def test_who_has_left_sees_to_a_resolution_no_more(browser, office, session, mak
         browser.send("governance.reopen_follow_up", id=made.id, expect=403)
     assert session.scalar(select(FollowUp.note)) == "Settled for two millions."
     assert "To do:" not in desk
+
+
+@pytest.mark.parametrize("step", ["reminded", "takes_back"])
+def test_a_seat_that_waits_for_a_successor_keeps_its_whole_voice(app, browser, session, make, step):
+    firm, board = make.Organisation(), make.Body()
+    boss, holder = make.colleague(firm, "administrator"), make.colleague(firm, "member")
+    seat = make.BodySeat(body=board, person=holder, organisation=firm)
+    asked = make.Consultation(bodies=[board], asks_members=False, closes_on=days(2).date())
+    question = make.ConsultationQuestion(consultation=asked)
+    session.commit()
+    with app.app_context():
+        jobs.invite()
+    voice = session.scalars(select(ConsultationResponse)).one()
+    voice.invited_at = days(-10)
+    role = session.scalar(select(Affiliation).filter_by(person_id=holder.id))
+    browser.sign_in(boss)
+    browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)
+    assert seat.awaits_successor
+    assert "Tell us what you think" in browser.get("site.desk").text
+    if step == "reminded":
+        before = len(mails(session))
+        session.commit()
+        with app.app_context():
+            jobs.remind()
+        assert len(mails(session)) == before + 1
+        return
+    answer = {f"answer_{question.id.hex}": "Too soon.", "edited_version": voice.version}
+    browser.send("governance.consultation_response", answer, id=voice.id)
+    assert voice.sent_at
+    browser.send("governance.take_response_back", id=voice.id, expect=302)

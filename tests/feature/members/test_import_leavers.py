@@ -6,7 +6,15 @@ import pytest
 from sqlalchemy import select
 
 from portal.members.imports.apply import BATCH
-from portal.models import Affiliation, Membership, MergeRecord, Organisation, OutgoingMail, Person
+from portal.models import (
+    Affiliation,
+    Membership,
+    MembershipPeriod,
+    MergeRecord,
+    Organisation,
+    OutgoingMail,
+    Person,
+)
 from tests.factories.base import days
 from tests.feature.members.import_steps import FJORD, HEADINGS, checked, csv, written
 
@@ -236,3 +244,24 @@ def test_the_preview_promises_no_second_membership_within_the_first(bring):
         [*year, "", "Ola Li", "ola@fjord.example"],
     )
     assert row.tallies["refused"] == 0, "the preview promised what was then refused"
+
+
+def test_a_list_renews_a_member_that_took_over_another(
+    time_machine, browser, session, make, bring, approve_merge
+):
+    time_machine.move_to("2026-01-10T09:00:00+01:00", tick=True)
+    browser.sign_in(make.staff("membership"))
+    bring(
+        SPELL[:4],
+        ["Fjord", "gull", "2025-01-01", "2025-12-31"],
+        ["Ravn", "gull", "2025-03-01", "2026-02-28"],
+    )
+    kept, lost = session.scalars(select(Organisation).order_by(Organisation.display_name))
+    answers = {"called": kept.slug, "reason": "It was bought."}
+    browser.fill("members.merge_organisation", answers, slug=lost.slug)
+    approve_merge()
+    bring(SPELL[:4], *([name, "gull", "2026-01-01", "2026-12-31"] for name in ("Fjord", "Ulv")))
+    periods = select(MembershipPeriod.from_on).where(
+        MembershipPeriod.membership.has(organisation_id=kept.id)
+    )
+    assert "2026-01-01" in [str(day) for day in session.scalars(periods)]

@@ -78,3 +78,14 @@ def test_a_story_that_is_brought_back_keeps_the_address_that_was_given_out(desk,
     publish(desk, article)
     desk.get("news.story", slug="a-ferry-sails")
     assert article.slug == "a-ferry-sails"
+
+
+def test_a_story_called_back_to_take_a_name_out_has_none_in_its_address(browser, session, make):
+    browser.sign_in(make.staff("editor"))
+    article = written(browser, session, title="Fjord signs with Nordlys")
+    publish(browser, article, at=f"{days(3):%Y-%m-%dT%H:%M}")
+    browser.press("news.article", "Take out of the schedule", id=article.id)
+    browser.fill("news.edit_text", {"title": "Fjord signs with a customer"}, id=article.id)
+    publish(browser, article)
+    link = browser.get("news.index").find("a", string="Fjord signs with a customer")
+    assert "nordlys" not in link["href"]

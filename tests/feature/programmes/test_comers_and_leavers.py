@@ -99,3 +99,12 @@ def test_who_is_out_before_the_first_day_does_not_read_the_kick_off(browser, mak
     kick_off = make.CohortSession(cohort=cohort, starts_at=days(20))
     browser.sign_in(founder)
     browser.get("programmes.cohort_session", id=kick_off.id, expect=404)
+
+
+def test_a_company_reads_the_session_that_it_came_to_on_its_last_day(browser, make, cohort, place):
+    founder = make.colleague(place.organisation)
+    held = make.CohortSession(cohort=cohort, starts_at=days(0))
+    browser.fill("programmes.attendance", id=held.id)
+    browser.fill("programmes.end_participation", {"reason": "Was bought."}, id=place.id)
+    browser.sign_in(founder)
+    browser.get("programmes.cohort_session", id=held.id, expect=200)

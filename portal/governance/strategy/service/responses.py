@@ -25,6 +25,7 @@ from portal.models import (
     ConsultationResponse,
     Person,
 )
+from portal.models.governance.consultations import keeps_seat
 from portal.models.members.addresses import is_reachable
 from portal.models.members.people import is_asked
 from portal.platform import audit, mail
@@ -125,8 +126,8 @@ def take_back(response: ConsultationResponse, *, actor: Actor, now: datetime) ->
 def has_no_seat(response: ConsultationResponse, *, now: datetime) -> bool:
     """Tell whether a voice has outlived its seat: it lasts only while it is sent."""
     if response.organisation_id and not response.consultation.asks_members:
-        asked = queries.organisations_to_ask(response.consultation, now=now)
-        return response.organisation_id not in asked
+        voice = select(ConsultationResponse.id).filter_by(id=response.id)
+        return db.session.scalar(voice.where(keeps_seat(now=now))) is None
     person_id = response.person_id
     return bool(
         person_id and person_id not in queries.people_to_ask(response.consultation, now=now)

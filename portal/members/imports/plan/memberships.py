@@ -237,7 +237,8 @@ def add_periods(
         return
     first, after = periods[0].from_on, periods[-1].to_on
     live = [each for each in company.periods if each.live]
-    held = company.periods if any(first < end for end in company.endings) else live
+    in_ended = not company.is_member and any(first < end for end in company.endings)
+    held = company.periods if in_ended else live
     if under := next((each for each in held if first < each.to_on and each.from_on < after), None):
         here = {"first": under.from_on, "last": under.to_on - DAY}
         plan.add_error("from_on", Sentence(OVERLAPS, here))

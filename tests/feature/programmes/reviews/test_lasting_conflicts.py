@@ -200,3 +200,14 @@ def test_who_is_hired_after_the_decision_has_no_conflict_by_looking_back(
     browser.sign_in(review.reviewer.person)
     browser.get("programmes.review", id=review.id, expect=200)
     assert session.scalars(select(ConflictOfInterest.state)).all() == []
+
+
+def test_who_joined_the_applicant_reads_no_scores_while_it_is_assessed(browser, make, read):
+    review = read("Alfa", 80.0, 70.0)[0]
+    review.independent_since, read.stage.shows_other_scores = days(-2), True
+    make.Affiliation(person=review.reviewer.person, organisation=review.application.organisation)
+    browser.sign_in(review.reviewer.person)
+    browser.get("programmes.review", id=review.id, expect=302)
+    review.application.stage = make.CallStage(call=read.stage.call, position=2)
+    page = browser.get("programmes.review", id=review.id)
+    assert "What others gave" not in page.text
