@@ -36,7 +36,6 @@ from portal.models import (
     StartRequirement,
     StoredFile,
 )
-from portal.programmes.rules.reviews import asks_for_ties
 
 
 class PartOfCompany(Protocol):
@@ -180,8 +179,7 @@ def reviews(actor: Actor, review: Review) -> bool:
 
 def reviews_file(actor: Actor, review_file: tuple[Review, Question, StoredFile]) -> bool:
     """The reviewer to whom the application was given."""
-    review = review_file[0]
-    return reviews(actor, review) and not asks_for_ties(review, actor=actor)
+    return reviews(actor, review_file[0])
 
 
 def assigns(actor: Actor, review: Review) -> bool:

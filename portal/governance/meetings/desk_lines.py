@@ -123,10 +123,8 @@ def make_line(
     )
 
 
-def follow_ups(*, actor: Actor, now: datetime) -> DeskQuery | None:
+def follow_ups(*, actor: Actor, now: datetime) -> DeskQuery:
     """Select the open follow-ups of resolutions that the actor owns, and did not step out of."""
-    if not actor.may_own_tasks:
-        return None
     day = cast(FollowUp.due_on, String)
     query = select(*columns(**OF_RESOLUTION, slug=day))
     return (

@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement, and_, case, func, or_, select
 from sqlalchemy.orm import aliased, joinedload, selectinload
 from sqlalchemy.orm.interfaces import ORMOption
 
-from portal.core.errors import present
+from portal.core.errors import Missing, present
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -42,7 +42,7 @@ from portal.models import (
 )
 from portal.models.members.people import is_notified
 from portal.programmes.queries.answers import files_in, sections_of_version
-from portal.programmes.rules.reviews import revision_to_read
+from portal.programmes.rules.reviews import asks_for_ties, revision_to_read
 from portal.programmes.rules.stages import PLANNED
 
 #: So many stand on a reviewer's desk; nobody reads more in one stage.
@@ -261,6 +261,8 @@ def keys_open_to_blind(call_id: UUID) -> set[str]:
 def file_of(id: UUID, key: str, *, actor: Actor) -> tuple[Review, Question, StoredFile]:
     """Return a file that somebody reads, and what it answers. Raises Missing otherwise."""
     review = own_review(id, actor=actor)
+    if asks_for_ties(review, actor=actor):
+        raise Missing
     questions = [q for _section, shown in open_questions(review) for q in shown if q.key == key]
     answers = revision_to_read(review).answers
     stored = present(next(iter(files_in(questions, answers).values()), None))

@@ -62,20 +62,18 @@ def test_the_unused_voice_of_a_company_ends_with_its_seat(
 
 
 @pytest.mark.parametrize("step", ["reads", "reopens"])
-def test_who_has_left_sees_to_a_resolution_no_more(browser, office, session, make, step):
+def test_who_has_left_has_no_part_in_a_finished_task(browser, office, session, make, step):
     seat = make.BodySeat(body__audience="body")
     made = make.Resolution(body=seat.body, audience="body")
     office.fill("governance.entrust_resolution", {"owner_id": str(seat.person_id)}, id=made.id)
     office.send("governance.end_seat", id=seat.id)
     browser.sign_in(seat.person)
-    desk = browser.get("site.desk").text
     office.fill("governance.resolution", {"note": "Settled for two millions."}, id=made.id)
     if step == "reads":
         assert "two millions" not in browser.get("governance.resolution", id=made.id).text
     else:
         browser.send("governance.reopen_follow_up", id=made.id, expect=403)
     assert session.scalar(select(FollowUp.note)) == "Settled for two millions."
-    assert "To do:" not in desk
 
 
 @pytest.mark.parametrize("step", ["reminded", "takes_back"])

@@ -41,6 +41,7 @@ def test_a_company_that_is_out_reads_no_later_session(browser, session, make, co
     assert link not in browser.get("programmes.participation", id=place.id).text
     browser.get(f"programmes.{page}", id=id, expect=200 if page == "cohort" else 404)
     assert link not in browser.response.text
+    assert "Plan one" not in browser.response.text
     browser.get(
         "programmes.cohort_session", id=make.CohortSession(cohort=cohort, starts_at=days(-3)).id
     )

@@ -39,7 +39,8 @@ def somebody(*staff: StaffRole, id: int = 9, of: UUID | None = None, role=None) 
 
 
 PEOPLE = {
-    "owner": somebody(id=5),
+    "owner": somebody(id=5, role=SeatRole.MEMBER),
+    "owner who left": somebody(id=5),
     "chair": somebody(role=SeatRole.CHAIR),
     "sits there": somebody(role=SeatRole.MEMBER),
     "colleague": somebody(of=OURS),

@@ -174,7 +174,7 @@ def test_who_may_not_read_gets_no_file(app, browser, make, read, case, why):
     browser.sign_in(review.reviewer.person)
     browser.get("programmes.review", id=review.id, expect=302)
     address = browser.address("programmes.review_file", id=review.id, key="file")
-    browser.open("GET", address, expect=403)
+    browser.open("GET", address, expect=404)
     assert b"budget" not in browser.response.data
 
 

@@ -7,7 +7,7 @@ from uuid import UUID
 import pytest
 
 from portal.governance.meetings import policy
-from portal.models import PORTAL, Actor, BodyKind, SeatHeld, SeatRole, StaffRole
+from portal.models import PORTAL, Actor, BodyKind, GovernanceAudience, SeatHeld, SeatRole, StaffRole
 
 BODY, OTHER = UUID(int=101), UUID(int=102)
 
@@ -37,7 +37,7 @@ LEADS = {"chair", "secretary"} | OFFICE
 SEATS = {"chair", "secretary", "member", "observer"}
 MEETING = Thing(body_id=BODY)
 ITEM = Thing(meeting=MEETING)
-FOLLOW_UP = Thing(owner_id=PEOPLE["owner"].id, resolution=MEETING)
+FOLLOW_UP = Thing(owner_id=PEOPLE["owner"].id, resolution=MEETING, closed_at=None)
 TABLE = {
     "reads_meetings": (Thing(id=BODY), SEATS | OFFICE),
     "plans": (Thing(id=BODY), LEADS),
@@ -56,6 +56,7 @@ TABLE = {
     "answers_meeting": (Thing(meeting=MEETING), SEATS),
     "portal_or_prepares": (MEETING, LEADS | {"portal"}),
     "sees_to": (FOLLOW_UP, LEADS | {"owner"}),
+    "reads_follow_up": (Thing(body_id=BODY, audience=GovernanceAudience.BODY), SEATS | OFFICE),
     "drops": (FOLLOW_UP, LEADS | {"portal"}),
 }
 
