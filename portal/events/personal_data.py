@@ -1,11 +1,10 @@
 """What this room keeps about people."""
 
-from sqlalchemy import ColumnElement, case, exists, func, select
+from sqlalchemy import ColumnElement, case, func, select
 
 from portal.core.wording import N_
 from portal.events.queries.delegates import PASSED_ON
 from portal.models import (
-    Affiliation,
     CalendarFeed,
     Delegate,
     DelegateHistory,
@@ -15,6 +14,7 @@ from portal.models import (
     Registration,
     UnconfirmedRegistration,
 )
+from portal.platform.organisations import still_belongs
 from portal.platform.personal_data import (
     DataCategory,
     DataSubject,
@@ -30,10 +30,8 @@ ACCOUNTS = N_(
     " (bokføringsloven § 13). Name, address, phone and title go."
 )
 EVENT_TITLE = func.coalesce(func.nullif(Event.title_en, ""), Event.title_nb)
-STILL_THEIRS = Registration.organisation_id.is_(None) | exists().where(
-    Affiliation.person_id == Registration.registered_by_id,
-    Affiliation.organisation_id == Registration.organisation_id,
-    Affiliation.ends_at.is_(None),
+STILL_THEIRS = Registration.organisation_id.is_(None) | still_belongs(
+    Registration.registered_by_id, Registration.organisation_id
 )
 OF_COMPANY = N_("The registration is the organisation’s. The note goes.")
 

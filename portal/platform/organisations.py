@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, Select, func, or_, select
+from sqlalchemy import ColumnElement, Row, Select, SQLColumnExpression, exists, func, or_, select
 from sqlalchemy.orm import Mapped
 
 from portal.core.alphabet import name_key, organisation_key
@@ -158,4 +158,15 @@ def select_affiliated(organisation_id: UUID | Mapped[UUID], *, now: datetime) ->
         .where(Affiliation.organisation_id == organisation_id, Affiliation.starts_at <= now)
         .where(or_(Affiliation.ends_at.is_(None), Affiliation.ends_at > now))
         .order_by(Person.name_key, Person.id)
+    )
+
+
+def still_belongs(
+    person_id: SQLColumnExpression[UUID | None], organisation_id: SQLColumnExpression[UUID | None]
+) -> ColumnElement[bool]:
+    """Return what is true of a row whose person has a role in its organisation, not ended."""
+    return exists().where(
+        Affiliation.person_id == person_id,
+        Affiliation.organisation_id == organisation_id,
+        Affiliation.ends_at.is_(None),
     )

@@ -1,11 +1,10 @@
 """The personal data that the programmes store."""
 
-from sqlalchemy import ColumnElement, SQLColumnExpression, and_, case, exists, func, or_, select
+from sqlalchemy import ColumnElement, SQLColumnExpression, and_, case, func, or_, select
 
 from portal.core.wording import N_
 from portal.extensions import db
 from portal.models import (
-    Affiliation,
     Application,
     ApplicationMessage,
     Call,
@@ -27,6 +26,7 @@ from portal.models import (
     RubricCriterion,
     Tag,
 )
+from portal.platform.organisations import still_belongs
 from portal.platform.personal_data import (
     Condition,
     DataCategory,
@@ -68,11 +68,7 @@ class PassedOnLinks(DataCategory):
 
 COMPANY = Organisation.display_name.label("organisation")
 CALL_TITLE = func.coalesce(func.nullif(Call.title_en, ""), Call.title_nb)
-LEAD_BELONGS = exists().where(
-    Affiliation.person_id == Application.lead_id,
-    Affiliation.organisation_id == Application.organisation_id,
-    Affiliation.ends_at.is_(None),
-)
+LEAD_BELONGS = still_belongs(Application.lead_id, Application.organisation_id)
 CATEGORIES = (
     DataCategory(
         key="applications",

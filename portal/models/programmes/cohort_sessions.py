@@ -15,7 +15,7 @@ from portal.models.members.words import StaffRole
 from portal.models.programmes.calls import Cohort
 from portal.models.programmes.cohort_words import StartRule
 from portal.models.programmes.cohorts import Participation
-from portal.models.programmes.words import ParticipationState
+from portal.models.programmes.words import LEFT_STATES
 
 
 class MilestoneTemplate(Row):
@@ -91,13 +91,12 @@ class CohortSession(Row):
         """
         if actor.works_on(StaffRole.PROGRAMMES):
             return select(cls)
-        left = (ParticipationState.LEFT_EARLY, ParticipationState.TERMINATED)
         had_begun = Participation.left_on > Participation.joined_on
         was_held = had_begun & (func.date(cls.starts_at) <= Participation.left_on)
         was_cancelled = func.date(cls.cancelled_at) <= Participation.left_on
         own = Participation.visible_to(actor).where(
             Participation.cohort_id == cls.cohort_id,
-            Participation.state.not_in(left) | was_held | was_cancelled,
+            Participation.state.not_in(LEFT_STATES) | was_held | was_cancelled,
         )
         return select(cls).where(own.exists())
 

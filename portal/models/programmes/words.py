@@ -188,3 +188,7 @@ class MilestoneState(Word):
     ACHIEVED = "achieved", N_("Achieved"), "good"
     MISSED = "missed", N_("Missed"), "bad"
     DROPPED = "dropped", N_("Dropped")
+
+
+#: How a company stands that left its cohort before the end.
+LEFT_STATES = (ParticipationState.LEFT_EARLY, ParticipationState.TERMINATED)

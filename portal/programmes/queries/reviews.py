@@ -269,8 +269,10 @@ def file_of(id: UUID, key: str, *, actor: Actor) -> tuple[Review, Question, Stor
     return review, questions[0], stored
 
 
-def other_reviews(review: Review) -> Sequence[Review]:
+def other_reviews(review: Review, *, actor: Actor | None = None) -> Sequence[Review]:
     """Return what others gave, once one's own review is in and the stage shows it."""
+    if actor and actor.is_own(review.application.organisation_id):
+        return []
     if review.reviewer.state is not ReviewerState.READY:
         return []
     if review.state is not ReviewState.SUBMITTED or not review.stage.shows_other_scores:

@@ -33,10 +33,10 @@ from portal.models import (
     OfferState,
     Organisation,
     Participation,
-    ParticipationState,
     SessionState,
     StaffRole,
 )
+from portal.models.programmes.words import LEFT_STATES
 from portal.platform.cluster import today
 from portal.platform.exchange_rates import EURO, KRONER
 from portal.programmes.queries.cohorts import participation
@@ -52,7 +52,7 @@ from portal.programmes.rules.support import (
 )
 
 #: How a company stands that left before its cohort was over.
-LEFT = (ParticipationState.LEFT_EARLY, ParticipationState.TERMINATED)
+LEFT = LEFT_STATES
 #: What a place brings whose use is counted.
 COUNTED = (SupportKind.HOURS, SupportKind.DESK)
 #: Prefixes of the purpose that identify extra hours in older entries without `about_part`.

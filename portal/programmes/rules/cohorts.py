@@ -4,6 +4,7 @@ from datetime import date, datetime, timedelta
 
 from portal.core.wording import N_, Sentence
 from portal.models import Cohort, Milestone, MilestoneState, Participation, ParticipationState
+from portal.models.programmes.words import LEFT_STATES
 from portal.platform import language
 
 #: A milestone that nobody handed in is missed this long after its day.
@@ -22,7 +23,7 @@ IN_A_PLACE = (*PRESENT, ParticipationState.GRADUATED, ParticipationState.FINISHE
 #: What a company gets at least for a milestone that is opened again, or of which more is asked.
 MORE_TIME = timedelta(days=14)
 #: Companies that left before the end. Staff can take them back.
-LEFT = (ParticipationState.LEFT_EARLY, ParticipationState.TERMINATED)
+LEFT = LEFT_STATES
 #: How long before its day people are reminded of a milestone.
 MILESTONE_NEAR = timedelta(days=7)
 

@@ -54,9 +54,8 @@ def write_to_companies(
     people = people_to_notify(companies, now=now)
     without = [each for each in companies if not people[each.id]]
     to = sorted(str(each.id) for each in companies)
-    new = claim_readers(
-        uuid5(cohort.id, repr((today(now=now), subject, text, to))), people, now=now
-    )
+    key = uuid5(cohort.id, repr((today(now=now), subject, text, to)))
+    new = claim_readers(key, people, now=now)
     if not any(new.values()):  # a second click is told what the first did
         return MailingResult(people=sum(map(len, people.values())), without=without)
     about = About(note=subject.en or subject.nb, details={"companies": len(companies)})

@@ -118,7 +118,7 @@ def copy_conflicts(application: Application, *, now: datetime) -> None:
             Application.organisation_id == application.organisation_id,
         )
     )
-    in_order = rows.order_by(Application.id == application.id, Application.id)
+    in_order = rows.order_by(Application.id == application.id, Application.id)  # its own last
     newest = {row.person_id: row for row in db.session.scalars(in_order)}
     for old in newest.values():
         if old.application_id != application.id and old.state is not ConflictState.CLEARED:

@@ -103,13 +103,12 @@ def review(review: Review, form: ReviewForm) -> ResponseReturnValue:
         return redirect(url_for(".ties", id=review.id))
     if form.accepted:
         return save_review(review, form)
-    is_applicant = current_actor().is_own(review.application.organisation_id)
     return form.page(
         "programmes/reviews/review.html",
         review=review,
         number=queries.number_of(review),
         closed=rules.not_editable(review),
-        others=() if is_applicant else queries.other_reviews(review),
+        others=queries.other_reviews(review, actor=current_actor()),
         **queries.answers_shown(review),
     )
 

@@ -46,8 +46,8 @@ from portal.platform.paging import Order, PageOfRows, page
 
 LATEST_FIRST = Order(BodyMeeting.starts_at, BodyMeeting.id, descending=True)
 RANK = {role: place for place, role in enumerate(SeatRole)}
-#: Resolutions with who sees to them, if anybody has to.
 WITH_SUCCESSOR = joinedload(Resolution.replaced_by)
+#: Resolutions with who sees to them, if anybody has to.
 WITH_OWNER = joinedload(Resolution.follow_up).joinedload(FollowUp.owner)
 #: Resolutions with how those voted who want the minutes to say so.
 WITH_VOTES = (

@@ -85,9 +85,8 @@ def send(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MeetingMinutes
     align_attendance(meeting, now=now)
     before = latest_minutes(meeting)
     resolved = queries.resolutions_of([item.id for item in meeting.items])
-    correctable = {id: [r for r in rows if not r.replaced_by] for id, rows in resolved.items()}
-    require_quorum(meeting, correctable, now=now)
-    require_voters(meeting, correctable, now=now)
+    require_quorum(meeting, resolved, now=now)
+    require_voters(meeting, resolved, now=now)
     there, out = attendances(meeting), queries.people_who_stepped_out(meeting)
     minutes = MeetingMinutes(
         meeting=meeting, number=before.number + 1 if before else 1, created_at=now,
@@ -191,9 +190,8 @@ def require_quorum(
 ) -> None:
     """Refuse minutes of a decision for which too few were there, as it is written down now."""
     for item in meeting.items:
-        replaced = {row.supersedes_id for row in resolved.get(item.id, ())}
         for row in resolved.get(item.id, ()):
-            if row.outcome in rules.DECISIONS and row.id not in replaced:
+            if row.outcome in rules.DECISIONS and not row.replaced_by:
                 quorum = votes_on(item, now=now).quorum
                 if not quorum.is_reached:
                     values = {"title": row.title, "there": quorum.there, "needed": quorum.needed}
@@ -205,7 +203,8 @@ def require_voters(
 ) -> None:
     """Refuse minutes in which somebody voted who had no vote, as it is written down now."""
     for item in meeting.items:
-        votes = [vote for row in resolved.get(item.id, ()) for vote in row.named_votes]
+        correctable = [row for row in resolved.get(item.id, ()) if not row.replaced_by]
+        votes = [vote for row in correctable for vote in row.named_votes]
         voters = {seat.person_id for seat in votes_on(item, now=now).seats} if votes else set()
         for vote in votes:
             if vote.seat.person_id not in voters:
