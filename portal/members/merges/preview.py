@@ -13,6 +13,7 @@ from portal.extensions import db
 from portal.members.merges import interests, loose_ends
 from portal.members.merges.cohorts import select_ending_waits
 from portal.members.merges.organisations import (
+    latest_memberships,
     membership_ending,
     reopens_aid_history,
     rows_that_stay,
@@ -31,7 +32,6 @@ from portal.models import (
     AffiliationRole,
     Application,
     Membership,
-    MembershipPeriod,
     MergeRecord,
     Organisation,
     Participation,
@@ -148,19 +148,19 @@ def clashes_of_memberships(
     """Yield which of two memberships ends, and when."""
     if ending := membership_ending(survivor, duplicate, now=now):
         membership, day = ending
+        is_own = membership.organisation_id == survivor.id
         if day > today(now=now):
             yield {"what": "membership_ends_later"}
         else:
-            is_own = membership.organisation_id == survivor.id
             yield {"what": "own_membership_ends" if is_own else "membership_ends"}
-            if outlasts_other(membership, duplicate if is_own else survivor, day=day):
-                yield {"what": "renewal_stays"}
+        if outlasts_other(membership, duplicate if is_own else survivor, day=day):
+            yield {"what": "renewal_stays"}
 
 
 def outlasts_other(ending: Membership, other: Organisation, *, day: date) -> bool:
     """Tell whether a membership has days to come for which another organisation has no period."""
-    theirs = select(func.max(MembershipPeriod.to_on)).join(MembershipPeriod.membership)
-    covered = db.session.scalar(theirs.where(Membership.organisation_id == other.id)) or day
+    going_on = latest_memberships(other, day=day)
+    covered = max((each.to_on for row in going_on for each in row.periods), default=day)
     last = max((each.to_on for each in ending.periods), default=day)
     return min(last, ending.ends_on or last) > max(day, covered)
 

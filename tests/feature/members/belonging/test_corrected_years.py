@@ -178,3 +178,23 @@ def test_no_renewal_is_warned_of_where_the_notice_ends_with_the_period_that_stay
     browser.press("members.membership", "Take the last period back", **where)
     assert row.ends_on == row.periods[-1].to_on
     assert "a run can renew" not in browser.get("members.membership", **where).text
+
+
+def merge_preview(browser, lost, kept):
+    answers = {"called": kept.slug, "reason": "The same company.", "took_over": "y"}
+    browser.fill("members.merge_organisation", answers, slug=lost.slug)
+    return browser.open("GET", browser.response.location).text
+
+
+@pytest.mark.parametrize("more", [(), (NEXT_YEAR,)])
+def test_a_lost_year_is_told_of_where_the_other_begins_later(browser, member, more):
+    kept, lost = member(("2026-12-01", "2027-01-01")), member(YEAR, *more)
+    preview = merge_preview(browser, lost.organisation, kept.organisation)
+    assert ("renew by hand afterwards" in preview) is bool(more)
+
+
+def test_a_lost_year_is_told_of_in_a_second_merge_too(browser, member, merge):
+    kept = member(YEAR).organisation
+    merge(member(YEAR, NEXT_YEAR).organisation, kept)
+    preview = merge_preview(browser, member(YEAR, NEXT_YEAR).organisation, kept)
+    assert "renew by hand afterwards" in preview
