@@ -265,3 +265,20 @@ def test_a_list_renews_a_member_that_took_over_another(
         MembershipPeriod.membership.has(organisation_id=kept.id)
     )
     assert "2026-01-01" in [str(day) for day in session.scalars(periods)]
+
+
+@pytest.mark.parametrize(
+    ("last", "since", "years"),
+    [
+        ("2018-12-31", "2015-01-01", [2015]),
+        ("2024-12-31", "2015-01-01", [2015]),
+        ("2025-05-31", "2015-01-01", [2015]),
+        ("2025-12-31", "2015-01-01", [2015, 2026]),
+        ("2018-12-31", "2019-01-01", [2015, 2019, 2026]),
+    ],
+)
+def test_member_since_fills_no_lapsed_years(browser, session, bring, last, since, years):
+    bring(SPELL, ["Fjord", "gull", "2015-01-01", last, ""])
+    row = bring(["Bedrift", "Medlemskap", "Medlem siden"], ["Fjord", "gull", since])
+    assert spells(session) == [(years, None)]
+    assert ("only a row with a later first day" in shown(browser, row)) is (years == [2015])

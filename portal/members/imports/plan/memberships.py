@@ -51,6 +51,10 @@ HAS_LEFT = N_(
     "The membership of %(organisation)s ends or has ended: only a row with a first day of its own"
     " begins a new one."
 )
+RAN_OUT = N_(
+    "The membership of %(organisation)s ran out on %(last)s: only a row with a later first day"
+    " makes it a member again."
+)
 BEGINS_LATER = N_(
     "The membership of %(organisation)s begins on %(first)s here. A list does not change that."
 )
@@ -150,12 +154,24 @@ def plan_periods(plan: Plan, company: OrganisationRecord) -> None:
         plan.add_error("from_on", NO_FIRST)
     elif last and last < first:
         plan.add_error("last_on", BACKWARDS)
+    elif not last and (end := lapse_to_keep(plan, company, tier)):
+        plan.add_step(ImportVerdict.SAME, RAN_OUT, organisation=company.name, last=end - DAY)
     else:
         spans = [(first, last + DAY)] if last else spans_until(today, first, tier, company=company)
         add_periods(plan, company, tier, spans=spans)
         if last and "left_on" in fields and not plan.findings:
             plan.ends_on = last + DAY
             plan.add_step(ImportVerdict.NEW, LEAVES, organisation=company.name, last=last)
+
+
+def lapse_to_keep(plan: Plan, company: OrganisationRecord, tier: MembershipTier) -> date | None:
+    """Return when the periods ran out, if a row's first day is older and no renewal would do."""
+    live, today = [each for each in company.periods if each.live], plan.records.today
+    end = max((each.to_on for each in live), default=date.min)
+    if plan.values.fields.get("from_on", end) >= end:
+        return None
+    _begins, renewed_until = first_period(tier.year, end)
+    return end if renewed_until <= today or has_lost_number(live, today) else None
 
 
 def compare_running(plan: Plan, company: OrganisationRecord, period: Period) -> None:
