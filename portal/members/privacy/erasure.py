@@ -9,7 +9,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import Uuid, delete, insert, literal, or_, select, update
+from sqlalchemy import ColumnElement, Uuid, delete, insert, literal, or_, select, update
 
 from portal.core.errors import NotAllowed, Refused
 from portal.core.wording import N_, Sentence
@@ -46,6 +46,8 @@ from portal.platform.personal_data import DataSubject
 FORGET = "members.forget_words"
 #: Categories that the code below erases, and not their own declaration.
 BY_HAND = ("account", "copies", "letters", "letters_about_them", "work")
+#: Categories whose rows are about the person, so that a reason given for one need not name them.
+WITH_REASONS = ("events", "factor_removals", "merges")
 #: What is true of letters that wait no longer.
 SENT_OR_REFUSED = or_(OutgoingMail.state == MailState.SENT, OutgoingMail.refused_at.is_not(None))
 
@@ -170,6 +172,7 @@ def empty_audit(whose: DataSubject, *, now: datetime) -> None:
     speaks = namesakes.mentioned_in_audit(whose)
     theirs = AuditEvent.actor_id == whose.id
     about = namesakes.audit_lines_about([whose.id])  # perhaps by an earlier name
+    about |= or_(*(reasons_about(whose, key) for key in WITH_REASONS))
     noted = select(AuditRedaction.seq).where(AuditRedaction.seq == AuditEvent.seq)
     lines = select(AuditEvent.seq, literal(whose.id, Uuid()), literal(now, Moment())).where(
         or_(theirs, about, speaks), ~noted.exists()
@@ -181,6 +184,14 @@ def empty_audit(whose: DataSubject, *, now: datetime) -> None:
     db.session.execute(emptied, execution_options=quiet)
     emptied = update(AuditEvent).where(noted.exists(), or_(about, speaks)).values(note="")
     db.session.execute(emptied, execution_options=quiet)
+
+
+def reasons_about(whose: DataSubject, key: str) -> ColumnElement[bool]:
+    """Return what is true of the audit's notes on somebody's rows of one category."""
+    category = personal_data.CATEGORIES[key]
+    rows = select(category.model.__table__.c.id).where(category.belongs_to(whose))
+    is_kind = AuditEvent.subject_type == category.model.__tablename__
+    return is_kind & AuditEvent.subject_id.in_(rows) & (AuditEvent.note != "")
 
 
 def delete_letters_and_jobs(whose: DataSubject, *, now: datetime) -> None:

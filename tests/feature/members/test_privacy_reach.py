@@ -255,3 +255,29 @@ def test_a_membership_that_lapsed_years_ago_keeps_no_account(make, clear_unused)
     make.MembershipPeriod(membership=membership, from_on=date(2019, 1, 1), to_on=date(2020, 1, 1))
     clear_unused()
     assert person.pseudonymised_at
+
+
+def audit_notes(session):
+    return session.scalars(select(AuditEvent.note)).all()
+
+
+def test_a_reason_about_their_place_leaves_the_audit(browser, session, make, erase_on_request):
+    kari, ticket = make.Person(name="Kari Nes"), make.ticket(make.Event(), 9)
+    hers = make.delegate(ticket, person=kari, name=kari.name, email=kari.email)
+    browser.sign_in(make.staff("events"))
+    browser.fill("events.cancel", {"reason": "She is ill."}, id=hers.id)
+    browser.fill("events.cancel", {"reason": "He is away."}, id=make.delegate(ticket).id)
+    erase_on_request(kari)
+    assert "She is ill." not in audit_notes(session)
+    assert "He is away." in audit_notes(session)
+
+
+def test_a_reason_against_a_merge_leaves_the_audit(browser, session, make, erase_on_request):
+    kari, other = make.Person(), make.Person()
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.merge_person", {"called": other.email, "reason": "The same."}, id=kari.id)
+    browser.sign_in(make.staff("membership"))
+    id = session.scalar(select(MergeRecord.id))
+    browser.send("members.decline_merge", {"reason": "She is his widow."}, id=id)
+    erase_on_request(kari)
+    assert "She is his widow." not in audit_notes(session)

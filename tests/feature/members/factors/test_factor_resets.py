@@ -3,9 +3,17 @@
 import pytest
 from sqlalchemy import func, select
 
-from portal.models import AuthenticatorApp, EmailAddress, FactorRemoval, Passkey, RecoveryCode
+from portal.models import (
+    AuditEvent,
+    AuthenticatorApp,
+    EmailAddress,
+    FactorRemoval,
+    Passkey,
+    RecoveryCode,
+)
 from tests.feature.members.factors.conftest import NOON, code_at, enter, token_of
 from tests.support.browser import Browser
+from tests.support.erasure import erase
 
 WHY = {"reason": "My phone fell into the sea."}
 HOW = {"note": "I called the number on file and saw her on video."}
@@ -183,3 +191,12 @@ def test_only_who_asked_loses_their_factors(administrators, asked, with_app, ses
     first.fill("members.check_removal", HOW, id=row.id)
     second.press("members.removal", "Take away all factors", id=row.id)
     assert session.scalars(select(AuthenticatorApp.person_id)).all() == [other.id]
+
+
+def test_what_was_noted_leaves_the_audit_with_an_erasure(app, session, administrators, asked):
+    [boss] = administrators(1)
+    person, row = asked()
+    boss.fill("members.check_removal", HOW, id=row.id)
+    boss.fill("members.decline_removal", {"note": "It was her son who asked."}, id=row.id)
+    erase(app, session, person)
+    assert not any(session.scalars(select(AuditEvent.note)).all())
