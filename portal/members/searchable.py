@@ -14,7 +14,7 @@ from portal.models import Actor, Affiliation, Organisation, Person
 from portal.models.members.membership import shown_to_all
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import counting_days
-from portal.platform.language import in_language, localized_text, translate
+from portal.platform.language import LANGUAGES, in_language, localized_text, translate
 from portal.search import OF_NAMES, Document, Source, declare
 from portal.search.texts import join_texts, plain
 
@@ -32,6 +32,7 @@ def organisation_documents(ids: Sequence[UUID]) -> Iterator[Document]:
     rows = select(Organisation).where(Organisation.id.in_(ids))
     rows = rows.options(selectinload(Organisation.tags), selectinload(Organisation.services))
     for row in db.session.scalars(rows):
+        others = [each for each in LANGUAGES[:2] if each != row.language]
         yield Document(
             subject_id=row.id,
             language=row.language,
@@ -39,17 +40,22 @@ def organisation_documents(ids: Sequence[UUID]) -> Iterator[Document]:
             text=organisation_text(row),
             address=f"/members/{row.slug}",
             for_staff=(row.number or "", row.website),
+            translated={each: organisation_facts(row, each) for each in others},
         )
 
 
 def organisation_text(row: Organisation) -> str:
     """Return what an organisation tells of itself, in its own language."""
-    with in_language(row.language):
+    return join_texts(row.standfirst, plain(row.description), organisation_facts(row, row.language))
+
+
+def organisation_facts(row: Organisation, language: str) -> str:
+    """Return the place, sectors, services and website, as a reader of a language sees them."""
+    with in_language(language):
         tags = [localized_text(tag, "label") for tag in row.tags]
         services = [translate(service.label) for service in (*row.offered, *row.sought)]
     website = host_of(row.website) if row.shows_website else ""
-    facts = join_texts(row.place, *tags, *services, website, between=" · ")
-    return join_texts(row.standfirst, plain(row.description), facts)
+    return join_texts(row.place, *tags, *services, website, between=" · ")
 
 
 def visible_organisations(actor: Actor | None) -> Select[Organisation]:

@@ -142,6 +142,8 @@ def terms(kind: str, document: Document, *, title: str, text: str) -> Iterator[s
         yield f"{language}:{stem}"
     for stem in in_title if document.prominent else ():
         yield f"{language}:title:{stem}"
+    for other, translation in document.translated.items():
+        yield from (f"{other}:{stem}" for stem in stems(tidy(f"{title} {translation}"), other))
     for written in document.for_staff:
         yield from (f"{OF_STAFF}:{word[:LONGEST]}" for word in search_words(written))
     if SOURCES[kind].named:

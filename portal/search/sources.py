@@ -19,7 +19,7 @@ class Document:
 
     It holds nothing that the page of the row does not show to everybody who may open it, but for
     what is `for_staff`, which is never shown. Words in its title lead to it before others, unless
-    it is not `prominent`.
+    it is not `prominent`. What its page has `translated`, by language, leads to it as well.
     """
 
     subject_id: UUID
@@ -29,6 +29,7 @@ class Document:
     address: str
     prominent: bool = True
     for_staff: Sequence[str] = ()
+    translated: Mapping[str, str] = field(default_factory=dict)
 
 
 class AddressOf(Protocol):

@@ -245,3 +245,18 @@ def test_a_text_is_found_in_a_language_in_which_its_name_was_not_repeated(
     assert find("kundene") == find("medvind") == {"Programmes": ["Medvind"]}
     browser.sign_in(make.staff("membership"))
     assert find("harbours") == {"Consultations": ["Kaia"]}
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("language", ["en", "nb"])
+def test_a_company_is_found_by_its_sector_in_either_language(
+    browser, find, index, make, make_listed, language
+):
+    tag = make.Tag(key="fisheries", label_en="Fisheries", label_nb="Fiskeri")
+    make_listed(
+        display_name="Nordlys", place="Bergen", standfirst="Sonar", language=language, tags=[tag]
+    )
+    index()
+    for words in ("fisheries", "fiskeriet", "fisheries bergen", "nordlys fiskeri"):
+        assert find(words) == {"Organisations": ["Nordlys"]}, words
+    assert "Sonar" in browser.get("search.results", q="nordlys").text
