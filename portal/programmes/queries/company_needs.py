@@ -48,7 +48,7 @@ from portal.models.base import is_one_of
 from portal.models.programmes.cohorts import first_day_in_cohort
 from portal.platform import cluster
 from portal.programmes.audit_actions import FigureAction
-from portal.programmes.queries.figure_requests import UNANSWERED, is_past
+from portal.programmes.queries.figure_requests import UNANSWERED, is_past, select_ends
 from portal.programmes.queries.mentors import counts_for_mentoring
 from portal.programmes.rules.cohort_needs import SILENT_AFTER, Need, SignOfLife
 from portal.programmes.rules.cohorts import EDITABLE, PRESENT
@@ -115,6 +115,11 @@ def closed_since() -> ColumnElement[date]:
         FigureRequest.participation_id == Participation.id,
         is_one_of(FigureRequest.fate, [CompanyFate.CLOSED]),
     )
+    elsewhere = (
+        select_ends(Participation.organisation_id, Participation.joined_on)
+        .where(FigureRequest.fate == CompanyFate.CLOSED)
+        .with_only_columns(func.min(FigureRequest.as_of))
+    )
     asked_on = cluster.day_of(CompanyRecord.asked_at)
     by_register = select(func.coalesce(CompanyRecord.deleted_on, asked_on)).where(
         CompanyRecord.organisation_id == Organisation.id,
@@ -123,6 +128,7 @@ def closed_since() -> ColumnElement[date]:
     )
     return func.coalesce(
         by_figures.correlate(Participation).scalar_subquery(),
+        elsewhere.correlate(Participation).scalar_subquery(),
         by_register.correlate(Organisation).scalar_subquery(),
     )
 

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, and_, case, exists, func, or_, select
-from sqlalchemy.orm import InstrumentedAttribute, aliased, contains_eager, joinedload
+from sqlalchemy import ColumnElement, Select, and_, case, exists, func, or_, select
+from sqlalchemy.orm import InstrumentedAttribute, Mapped, aliased, contains_eager, joinedload
 from sqlalchemy.orm.interfaces import ORMOption
 
 from portal.core.dates import months_after
@@ -269,25 +269,29 @@ def predates_merge() -> ColumnElement[bool]:
 
 
 def end_reported_elsewhere(place: Participation | Application) -> CompanyFate | None:
-    """Return that a company closed or was sold, if its last answer since it joined says so.
-
-    What staff enter afterwards about an earlier day takes nothing back.
-    """
+    """Return that a company closed or was sold, if its last answer since it joined says so."""
     came_on = place.joined_on if isinstance(place, Participation) else today(now=place.created_at)
+    ends = select_ends(place.organisation_id, came_on)
+    return db.session.scalar(ends.order_by(FigureRequest.answered_at.desc()).limit(1))
+
+
+def select_ends(
+    company_id: UUID | Mapped[UUID], came_on: date | Mapped[date]
+) -> Select[CompanyFate | None]:
+    """Select closures and sales since a day; what staff enter about an earlier day undoes none."""
     is_own_word = LaterRequest.accepted_at.is_distinct_from(LaterRequest.answered_at)
     taken_back = exists().where(
-        LaterRequest.organisation_id == place.organisation_id,
+        LaterRequest.organisation_id == company_id,
         LaterRequest.answered_at > FigureRequest.answered_at,
         LaterRequest.as_of >= case((is_own_word, came_on), else_=FigureRequest.as_of),
     )
     ends = select(FigureRequest.fate).where(
-        FigureRequest.organisation_id == place.organisation_id,
+        FigureRequest.organisation_id == company_id,
         FigureRequest.as_of >= came_on,
         FigureRequest.answered_at.is_not(None),
         FigureRequest.fate.in_(times.OVER),
     )
-    holding = ends.where(~predates_merge(), ~taken_back)
-    return db.session.scalar(holding.order_by(FigureRequest.answered_at.desc()).limit(1))
+    return ends.where(~predates_merge(), ~taken_back.correlate_except(LaterRequest))
 
 
 def plan_of(programme_id: UUID) -> Sequence[PlannedFigure]:

@@ -66,3 +66,28 @@ def test_it_is_asked_again_only_if_it_traded_after_that(
     assert last.fate is CompanyFate.CLOSED
     browser.fill("programmes.enter_figures", STILL_TRADING, id=entered.id)
     assert (last.state is FigureRequestState.OPEN) is is_asked
+
+
+@pytest.mark.parametrize(("day", "stays_closed"), [(1, True), (3, False)])
+def test_its_other_cohort_shows_the_closure_until_it_is_taken_back(
+    browser, make, place, other_place, asked_about, close, day, stays_closed
+):
+    def closed():
+        page = browser.get("programmes.cohort", id=other_place.cohort_id, need="closed")
+        return page.main.text.count("Has closed or is bankrupt.")
+
+    other_place.cohort.state = "running"
+    make.Participation(cohort=other_place.cohort, state="active", joined_on=other_place.joined_on)
+    close(asked_about(place, date(2026, 6, 2)))
+    assert closed() == 1
+    entered = asked_about(other_place, date(2026, 6, day))
+    browser.fill("programmes.enter_figures", STILL_TRADING, id=entered.id)
+    assert closed() == stays_closed
+
+
+def test_a_cohort_that_it_joined_afterwards_shows_no_closure(
+    browser, place, other_place, asked_about, close
+):
+    other_place.cohort.state, other_place.joined_on = "running", date(2026, 6, 5)
+    close(asked_about(place, date(2026, 6, 2)))
+    assert "Has closed" not in browser.get("programmes.cohort", id=other_place.cohort_id).tbody.text
