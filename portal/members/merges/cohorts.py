@@ -16,6 +16,7 @@ from portal.models import (
     Organisation,
     Participation,
 )
+from portal.models.programmes.cohorts import has_begun
 
 SECOND_PLACE = Sentence(
     N_("One of the two has an offer for a cohort in which the other has a place or an offer, or had"
@@ -58,6 +59,12 @@ def select_ending_waits(survivor: Organisation, duplicate: Organisation) -> Sele
     )
     waiting = Application.state == ApplicationState.WAITLISTED
     return select(Application.id).join(Application.call).where(waiting, has_place)
+
+
+def select_not_begun(survivor: Organisation, duplicate: Organisation) -> Select[UUID]:
+    """Select the cohorts in which both have a place, and the duplicate alone began."""
+    began = select_places(duplicate).where(*has_begun())
+    return select_places(survivor).where(~and_(*has_begun()), Participation.cohort_id.in_(began))
 
 
 def carry_agreements(survivor: Organisation, duplicate: Organisation) -> None:

@@ -11,7 +11,7 @@ from portal.core.numbers import in_threes
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
 from portal.members.merges import interests, loose_ends
-from portal.members.merges.cohorts import select_ending_waits
+from portal.members.merges.cohorts import select_ending_waits, select_not_begun
 from portal.members.merges.organisations import (
     latest_memberships,
     membership_ending,
@@ -121,6 +121,7 @@ def clashes_of_organisations(
         rows_that_stay(survivor)[Participation.__tablename__],
     )
     yield {"what": "places_end", "number": db.session.scalar(places)}
+    yield {"what": "kept_not_begun", "number": count_rows(select_not_begun(survivor, duplicate))}
     votes = db.session.scalars(select_lapsing_votes(survivor, duplicate, now=now)).all()
     yield {"what": "votes_lapse", "number": len(votes)}
     if reopens_aid_history(survivor, duplicate):
@@ -230,6 +231,9 @@ CLASH_TEXTS: Mapping[str, str] = {
                            " the same call: %(number)s."),
     "places_end": N_("Places in cohorts that end today, since the one that is kept is in the same"
                      " cohort, or was: %(number)s."),
+    "kept_not_begun": N_("Cohorts in which only the one that goes has begun: %(number)s. Its place"
+                         " does not move, and the one that never began stays. Consider keeping the"
+                         " other organisation."),
     "votes_lapse": N_("Open votes of members in which an unused vote lapses, since the two have"
                       " one between them: %(number)s."),
     "aid_unknown": N_("Nobody has confirmed what aid the one that goes was given before. That"

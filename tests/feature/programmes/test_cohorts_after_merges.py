@@ -163,3 +163,17 @@ def test_nobody_is_sent_to_the_address_of_a_manager_whose_account_is_gone(
         for page, id in pages.items():
             facts = browser.get(page, id=id).main.text
             assert (team.email in facts, "Write to us" in facts) == (is_shown, not is_shown)
+
+
+@pytest.mark.parametrize("is_ended", [True, False])
+@pytest.mark.parametrize("kept_began", [True, False])
+def test_a_merge_warns_of_keeping_the_place_that_never_began(
+    browser, make, team, cohort, merge, kept_began, is_ended
+):
+    began, other = admitted(make, cohort), admitted(make, cohort)
+    other.state = "onboarding"
+    if is_ended:
+        browser.sign_in(team)
+        browser.fill("programmes.end_participation", REASON, id=other.id)
+    preview = merge(*((began, other) if kept_began else (other, began)))
+    assert preview.get("kept_not_begun") == (None if kept_began else 1)
