@@ -95,11 +95,13 @@ class ResponsibleForm(Form):
 
     @classmethod
     def about(cls, participation: Participation) -> Self:
-        """Offer the people of the company; while nobody is named, that is somebody's choice."""
-        form = cls(data={"responsible_id": str(participation.responsible_id or "")})
-        form.responsible_id.choices = people_choices(participation)
-        if participation.responsible_id is None:
-            form.responsible_id.choices.insert(0, SelectChoice("", _("Choose somebody.")))
+        """Offer the people of the company; while none of them is named, none is preselected."""
+        named = as_choice(participation.responsible_id)
+        form = cls(data={"responsible_id": named})
+        choices = people_choices(participation)
+        if all(choice.value != named for choice in choices):
+            choices.insert(0, SelectChoice("", _("Choose somebody.")))
+        form.responsible_id.choices = choices
         return form
 
 

@@ -109,3 +109,11 @@ def test_a_company_reads_the_session_that_it_came_to_on_its_last_day(browser, ma
     browser.fill("programmes.end_participation", {"reason": "Was bought."}, id=place.id)
     browser.sign_in(founder)
     browser.get("programmes.cohort_session", id=held.id, expect=200)
+
+
+def test_nobody_is_preselected_in_place_of_a_blocked_responsible_person(browser, make, place):
+    liv, _jon = (make.colleague(place.organisation, "member") for _each in range(2))
+    browser.fill("programmes.name_responsible", {"responsible_id": str(liv.id)}, id=place.id)
+    liv.state = "blocked"
+    browser.fill("programmes.name_responsible", id=place.id, expect=422)
+    assert place.responsible_id == liv.id
