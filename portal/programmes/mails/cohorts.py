@@ -16,6 +16,8 @@ NO_MANAGER = N_("You get this because nobody who runs “%(cohort)s” can see t
 LISTED = N_("“%(title)s”, due on %(due)s")
 NEW_START = N_("“%(cohort)s” has a new first day: %(starts)s")
 WAS_TO_BEGIN = N_("“%(cohort)s” was to begin on %(before)s. It runs from %(starts)s to %(ends)s.")
+NEW_END = N_("“%(cohort)s” has a new last day: %(ends)s")
+WAS_TO_END = N_("“%(cohort)s” was to end on %(before)s. It runs from %(starts)s to %(ends)s.")
 SIGN_FIRST = N_("Sign the agreement on its page first: it says what the place brings.")
 TEAM = Sentence(N_("the programme team"))
 OPEN = Sentence(N_("Open the milestone"))
@@ -78,6 +80,13 @@ def start_moved(
     values |= {"before": before, "ends": participation.cohort.ends_on}
     words = (NEW_START, (WAS_TO_BEGIN, follow) if with_milestones else (WAS_TO_BEGIN,))
     return [about_company(participation, person, words, values=values) for person in people]
+
+
+def end_moved(place: Participation, people: Iterable[Person], *, before: date) -> Sequence[Letter]:
+    """Tell a company that its cohort ends on another day."""
+    values = sentence_values(place) | {"before": before, "ends": place.cohort.ends_on}
+    words = (NEW_END, (WAS_TO_END,))
+    return [about_company(place, person, words, values=values) for person in people]
 
 
 def congratulations(participation: Participation, people: Iterable[Person]) -> Sequence[Letter]:

@@ -16,7 +16,7 @@ from portal.models import (
 from portal.platform import mail
 from portal.platform.mail import Letter
 from portal.programmes.mails.applications import whom_to_ask, why_contact
-from portal.programmes.mails.cohorts import NEW_START, WAS_TO_BEGIN, why_staff
+from portal.programmes.mails.cohorts import NEW_END, NEW_START, WAS_TO_BEGIN, WAS_TO_END, why_staff
 from portal.programmes.mails.interviews import with_talk_off
 from portal.programmes.rules.applications import promised_on
 
@@ -287,6 +287,14 @@ def start_moved(offer: Offer, people: Iterable[Person], *, before: date) -> Sequ
     application = offer.application
     values = sentence_values(application, offer) | {"before": before, "ends": offer.cohort.ends_on}
     words = (NEW_START, (WAS_TO_BEGIN, N_("Our offer stands until %(answer_by)s.")))
+    return [letter(application, person, words, values=values, offer=offer) for person in people]
+
+
+def end_moved(offer: Offer, people: Iterable[Person], *, before: date) -> Sequence[Letter]:
+    """Tell an applicant who is offered a place that the cohort ends on another day."""
+    application = offer.application
+    values = sentence_values(application, offer) | {"before": before, "ends": offer.cohort.ends_on}
+    words = (NEW_END, (WAS_TO_END, N_("Our offer stands until %(answer_by)s.")))
     return [letter(application, person, words, values=values, offer=offer) for person in people]
 
 

@@ -57,7 +57,7 @@ def move_start(cohort: Cohort, before: date, *, now: datetime) -> None:
 
     From one past day to another, it is only a correction of the record.
     """
-    if cohort.starts_on == before or max(cohort.starts_on, before) < today(now=now):
+    if not is_new_start(cohort, before, now=now):
         return
     moved = move_milestones(cohort, before, now=now)
     companies = queries.present_companies(cohort)
@@ -68,6 +68,25 @@ def move_start(cohort: Cohort, before: date, *, now: datetime) -> None:
     for offer in open_offers_of(cohort):
         applicants = applicants_to_notify(offer.application, now=now)
         mail.queue(*decision_letters.start_moved(offer, applicants, before=before))
+
+
+def is_new_start(cohort: Cohort, before: date, *, now: datetime) -> bool:
+    """Tell whether the first day has moved, other than from one past day to another."""
+    return cohort.starts_on != before and max(cohort.starts_on, before) >= today(now=now)
+
+
+def announce_end(cohort: Cohort, first_before: date, last_before: date, *, now: datetime) -> None:
+    """Tell of a new last day that is to come, unless the letter about the first day names it."""
+    is_news = cohort.ends_on != last_before and cohort.ends_on >= today(now=now)
+    if not is_news or is_new_start(cohort, first_before, now=now):
+        return
+    companies = queries.present_companies(cohort)
+    people = people_to_notify(companies, now=now)
+    for company in companies:
+        mail.queue(*letters.end_moved(company, people[company.id], before=last_before))
+    for offer in open_offers_of(cohort):
+        applicants = applicants_to_notify(offer.application, now=now)
+        mail.queue(*decision_letters.end_moved(offer, applicants, before=last_before))
 
 
 def move_milestones(cohort: Cohort, first_before: date, *, now: datetime) -> set[UUID]:

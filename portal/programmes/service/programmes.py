@@ -162,6 +162,7 @@ def edit_cohort(
     cohort_days.move_company_days(cohort, first_before, last_before, now=now)
     cohort_days.move_figure_requests(cohort, first_before, last_before, actor=actor, now=now)
     cohort_days.move_start(cohort, first_before, now=now)
+    cohort_days.announce_end(cohort, first_before, last_before, now=now)
     audit.record(ProgrammeAction.COHORT_EDITED, cohort, actor=actor, now=now)
     if has_new_manager:
         notify_manager(cohort, actor=actor)

@@ -1,6 +1,6 @@
 """A cohort or a milestone gets another day: who is told, and what follows it."""
 
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from sqlalchemy import select
@@ -151,3 +151,18 @@ def test_the_milestone_of_a_company_that_left_holds_up_no_earlier_day(
     browser.fill("programmes.leave_cohort", {"reason": "They moved."}, id=place.id)
     browser.fill("programmes.edit_cohort", {"starts_on": "2026-02-16"}, id=planned.id)
     assert planned.starts_on == date(2026, 2, 16)
+
+
+def test_companies_and_open_offers_hear_of_a_new_last_day(
+    browser, session, make, team, cohort, place, founder
+):
+    applicant = make.colleague(other := make.Organisation(), "administrator")
+    call = make.Call(closed=True, cohort=cohort)
+    application = make.Application(call=call, organisation=other, sent=True, state="offered")
+    make.Offer(application=application)
+    browser.sign_in(team)
+    sooner = cohort.ends_on - timedelta(days=60)
+    for _time in range(2):
+        browser.fill("programmes.edit_cohort", {"ends_on": str(sooner)}, id=cohort.id)
+    subject = f"“Spring cohort” has a new last day: {sooner.day} {sooner:%B %Y}"
+    assert sorted(mails(session)) == sorted([(founder.email, subject), (applicant.email, subject)])
