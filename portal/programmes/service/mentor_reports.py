@@ -27,6 +27,10 @@ from portal.programmes.service.permissions import require
 from portal.programmes.workflow import MENTOR_SESSION
 
 PLANNED = Sentence(N_("These are milestones already."))
+OTHER_LENGTH = N_(
+    "The length was changed to %(minutes)s minutes since you opened this page. Open it again, then"
+    " answer."
+)
 NOTHING_AGREED = Sentence(N_("Nothing was agreed that could become a milestone."))
 
 
@@ -46,16 +50,19 @@ def report(
     absent: SessionSide | None,
     notes: Notes | None = None,
     *,
+    seen_minutes: int | None = None,
     actor: Actor,
     now: datetime,
 ) -> None:
     """Report that a session was held, or who was absent. The other side is asked to confirm.
 
     If the reports differ, the earlier one counts until the sides agree or staff resolve the
-    dispute. A mentor adds `notes`.
+    dispute. A mentor adds `notes`. `seen_minutes` is the length that the company read.
     """
     lock(session)
     minutes = session.minutes
+    if seen_minutes not in {None, minutes}:
+        raise Refused(Sentence(OTHER_LENGTH, {"minutes": minutes}))
     if notes is not None:
         require(policy.holds(actor, session))
         write(session, notes)

@@ -1,6 +1,6 @@
 """Pages of hours with mentors: opened, booked, moved, cancelled, and what became of them."""
 
-from flask import Response, flash, redirect, render_template, url_for
+from flask import Response, flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 from flask_babel import ngettext
@@ -196,7 +196,10 @@ def report(session: MentorSession, form: ReportForm) -> ResponseReturnValue:
 def confirm(subject: queries.SessionOutcome) -> ResponseReturnValue:
     """Say as a company whether one met, or who did not come."""
     absent = None if subject.outcome == "held" else SessionSide.of(subject.outcome)
-    mentor_reports.report(subject.session, absent, actor=current_actor(), now=request_time())
+    seen, actor = request.form.get("minutes", type=int), current_actor()
+    mentor_reports.report(
+        subject.session, absent, seen_minutes=seen, actor=actor, now=request_time()
+    )
     flash(_("Thank you. That is written down."), "good")
     return redirect_to_session(subject.session)
 

@@ -6,6 +6,7 @@ from sqlalchemy import select
 from portal.models import Milestone, SessionSide, SessionState
 from tests.factories.base import days
 from tests.feature.programmes.records import mails
+from tests.support.browser import filled_in
 
 SECRET = "quietwordforstaff"
 
@@ -256,3 +257,17 @@ def test_staff_correct_what_both_sides_got_wrong(browser, met, ola, founder, tea
     assert not browser.get("mentors.report", id=met.id).select("[name=minutes]")
     assert (met.state, met.minutes) == (state, 45)
     assert "both sides" not in browser.get("mentors.session", id=met.id).main.text
+
+
+def test_a_company_confirms_only_the_length_that_it_read(
+    browser, another_browser, met, ola, founder
+):
+    browser.sign_in(founder)
+    opened = filled_in(browser.get("mentors.session", id=met.id).select_one("form[action$=held]"))
+    another_browser.sign_in(ola)
+    another_browser.fill("mentors.report", {"outcome": "held", "minutes": "180"}, id=met.id)
+    page = browser.send("mentors.confirm", opened, id=met.id, outcome="held", expect={302, 409})
+    assert (met.minutes, met.company_confirmed_at) == (180, None)
+    assert "changed to 180 minutes" in page.main.text
+    browser.press("mentors.session", "Yes, we met", id=met.id)
+    assert met.company_confirmed_at
