@@ -5,7 +5,7 @@ from uuid import UUID
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, RadioField, SelectField
+from wtforms import BooleanField, HiddenField, RadioField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Optional
 
@@ -250,6 +250,7 @@ class EditMilestoneForm(Edited, MilestoneFields):
 class HandInForm(Form):
     """What shows that a milestone is reached."""
 
+    seen = HiddenField()
     evidence = Prose(
         _("What shows that you reached it?"),
         description=_("A few words, a figure, an address that we can look at."),

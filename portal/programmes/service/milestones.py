@@ -25,7 +25,7 @@ from portal.platform.cluster import today
 from portal.platform.locks import lock
 from portal.platform.organisations import people_of
 from portal.platform.reminders import was_reminded
-from portal.platform.versions import require_version
+from portal.platform.versions import require_version, short_hash
 from portal.programmes import policy
 from portal.programmes.audit_actions import CohortAction
 from portal.programmes.mails import cohorts as letters
@@ -39,6 +39,7 @@ from portal.programmes.workflow import MILESTONE
 NOT_OURS = Sentence(N_("Choose somebody who belongs to the company."))
 TOO_EARLY = Sentence(N_("Choose a day that is not past."))
 WHY = Sentence(N_("Write what is missing, so that the company knows what to do."))
+REWORDED = Sentence(N_("The milestone was changed since you opened this page. Read it once more."))
 BEFORE = N_("Before: “%(title)s”, due on %(due)s")
 #: The audit action of each move.
 AUDIT_ACTIONS = {
@@ -187,9 +188,18 @@ def start(milestone: Milestone, *, actor: Actor, now: datetime) -> None:
     record_move("start", milestone, step, actor=actor, now=now)
 
 
-def hand_in(milestone: Milestone, *, evidence: str, actor: Actor, now: datetime) -> None:
+def fingerprint(milestone: Milestone) -> str:
+    """Return a short hash of what is to be reached, to detect changes since a page was read."""
+    return short_hash(milestone.title, milestone.description)
+
+
+def hand_in(
+    milestone: Milestone, *, evidence: str, seen: str | None = None, actor: Actor, now: datetime
+) -> None:
     """Say that a milestone is reached and what shows it; staff read it next."""
     lock(milestone)
+    if seen and seen != fingerprint(milestone):
+        raise Mistake("seen", REWORDED)
     milestone.evidence = evidence
     step = make_move("submit", milestone, actor=actor, now=now)
     milestone.submitted_at = now

@@ -110,9 +110,16 @@ def hand_in(milestone: Milestone, form: HandInForm) -> ResponseReturnValue:
     """Say that a milestone is reached, and what shows it."""
     if form.accepted:
         evidence = form.evidence.data or ""
-        service.hand_in(milestone, evidence=evidence, actor=current_actor(), now=request_time())
+        service.hand_in(
+            milestone,
+            evidence=evidence,
+            seen=form.seen.data,
+            actor=current_actor(),
+            now=request_time(),
+        )
         flash(_("Handed in. The programme team reads it and answers you."))
         return redirect_to_milestone(milestone)
+    form.seen.data = service.fingerprint(milestone)
     may = MILESTONE.offers("submit", milestone, actor=current_actor())
     return form.page("programmes/cohorts/hand_in.html", milestone=milestone, may=may)
 

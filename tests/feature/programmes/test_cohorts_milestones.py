@@ -18,6 +18,7 @@ from portal.programmes import jobs
 from portal.programmes.queries import milestones as queries
 from tests.factories.base import days
 from tests.feature.programmes.records import actions, mails
+from tests.support.browser import filled_in
 from tests.support.overlaps import meanwhile
 
 M = MilestoneState
@@ -380,3 +381,20 @@ def test_a_milestone_that_is_moved_while_the_job_runs_is_reminded_of_in_its_time
     with app.app_context():
         jobs.remind_of_milestones()
     assert [to for to, _subject in mails(session)] == [founder.email]
+
+
+@pytest.mark.parametrize("part", ["title", "description"])
+def test_a_reworded_milestone_is_read_before_it_is_handed_in(
+    browser, another_browser, milestone, founder, manager, part
+):
+    form, id = "main form[method=post]", milestone.id
+    browser.sign_in(founder)
+    opened = filled_in(browser.get("programmes.hand_in", id=id).select_one(form))
+    another_browser.sign_in(manager)
+    another_browser.fill("programmes.edit_milestone", {part: "Three that pay"}, id=id)
+    answers = opened | {"evidence": "Signed on Monday."}
+    page = browser.send("programmes.hand_in", answers, id=id, expect={302, 422})
+    assert milestone.state == "planned"
+    assert "Three that pay" in page.main.text
+    browser.send("programmes.hand_in", filled_in(page.select_one(form)), id=id)
+    assert (milestone.state, milestone.evidence) == ("submitted", "Signed on Monday.")
