@@ -103,8 +103,14 @@ def selection(programme: Programme, period: Period) -> ReportSection:
     first, after = period.instants
     # Whoever leaves a cohort by withdrawing the application had accepted a place all the same.
     left = (Application.state == ApplicationState.WITHDRAWN) & Application.participation.has()
+    place = exists().where(
+        Participation.cohort_id == Call.cohort_id,
+        Participation.organisation_id == Application.organisation_id,
+        Participation.application_id.is_(None),
+    )
+    taken_in = (Application.state == ApplicationState.OFFER_LAPSED) & place
     accepted = literal(ApplicationState.ACCEPTED, Application.state.type)
-    state = case((left, accepted), else_=Application.state).label("state")
+    state = case((left | taken_in, accepted), else_=Application.state).label("state")
     applications = db.session.execute(
         select(
             Application.id, Application.reference, Application.applicant_name,

@@ -11,6 +11,7 @@ from portal.models import (
     Outcome,
     Participation,
 )
+from portal.programmes import jobs
 from tests.factories import days
 from tests.feature.programmes.records import approved
 from tests.feature.programmes.report_data import made
@@ -150,3 +151,18 @@ def test_who_was_taken_in_withdraws_its_application_and_keeps_its_place(
     browser.sign_in(team)
     browser.send("programmes.decide_call", id=call.id)
     assert session.scalars(select(Participation)).one().is_present
+
+
+def test_who_is_taken_in_after_its_offer_expired_has_accepted_a_place(
+    app, browser, make, at, call, company, publish, counted, team
+):
+    make.Participation(organisation=company)  # in another cohort
+    publish(Outcome.OFFER)
+    at(days(call.offer_days + 2))
+    with app.app_context():
+        jobs.lapse_offers()
+    assert counted("selection.accepted", "selection.withdrawn") == [0, 1]
+    at(days(1))
+    browser.sign_in(team)
+    browser.fill("programmes.admit", TAKEN_IN, id=call.cohort_id)
+    assert counted("selection.accepted", "selection.withdrawn") == [1, 0]
