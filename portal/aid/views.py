@@ -1,5 +1,6 @@
 """Pages of aid: the account of an organisation, and what staff do with the ledger."""
 
+from collections.abc import Iterable
 from datetime import date
 from decimal import Decimal
 
@@ -25,7 +26,7 @@ from portal.aid.forms import (
 )
 from portal.aid.notices import write_notice, write_rate_of
 from portal.aid.pasted_lines import LONGEST_TEXT, SHORTENED
-from portal.aid.queries import accounts, rates, waiting
+from portal.aid.queries import accounts, doubles, rates, waiting
 from portal.aid.queries import ledger as queries
 from portal.aid.rate_fields import RateForm
 from portal.aid.service import ledger, schemes, undertakings
@@ -44,7 +45,21 @@ from portal.web.flashes import flash_written_to
 from portal.web.forms.form import Form
 
 RATE_LACKS = Sentence(N_("The portal does not know this rate. Write what one euro cost that day."))
+MAY_COUNT_TWICE = N_(
+    "Check that nothing counts twice for %(companies)s: there is aid with a place in a cohort, and"
+    " earlier aid without one. If they are the same, take back the line without a place."
+)
+#: A message has to fit into the cookie.
+MOST_NAMED = 30
 bp = Blueprint("aid", __name__, url_prefix="/aid")
+
+
+def warn_of_doubles(organisations: Iterable[Organisation]) -> None:
+    """Warn where earlier aid may be that of a place, under another sum or day."""
+    if names := doubles.names_with_both({each.id for each in organisations}):
+        shown = names if len(names) <= MOST_NAMED else [*names[:MOST_NAMED], "…"]
+        warning = Sentence(MAY_COUNT_TWICE, {"companies": ", ".join(shown)})
+        flash(translate_sentence(warning), "wait")
 
 
 def back_to(organisation: Organisation) -> ResponseReturnValue:
@@ -126,6 +141,7 @@ def enter_earlier(organisation: Organisation, form: FormerPlaceForm) -> Response
     enter(organisation, form, declared=bool(form.grantor.data), about=form.chosen_place)
     flash(_("Entered."))
     if form.amount.data and not form.grantor.data:
+        warn_of_doubles([organisation])
         flash(
             _(
                 "No letter is sent of aid that is entered afterwards. If it is missing in the"
@@ -182,6 +198,7 @@ def enter_list(form: EarlierListForm) -> ResponseReturnValue:
     new = ledger.enter_lines(form.grants, basis, actor=current_actor(), now=request_time())
     if new:
         flash(ngettext("One grant is entered.", "%(num)s grants are entered.", new))
+        warn_of_doubles(each.organisation for each in form.grants if not each.grantor)
     if skipped := len(form.grants) - new:
         flash(ngettext("One was there already.", "%(num)s were there already.", skipped))
     if lines := [str(each.line) for each in form.grants if each.is_shortened]:

@@ -41,3 +41,12 @@ def entered_with_place(grants: Sequence[PastedGrant]) -> Sequence[PastedGrant]:
         for each in ours
         if (each.organisation.id, each.granted_on, each.amount, each.currency) in known
     ]
+
+
+def names_with_both(organisation_ids: Collection[UUID]) -> Sequence[str]:
+    """Name the organisations that have our aid with a place, and earlier aid of ours without."""
+    ours = select_our_grants(organisation_ids).add_columns(Organisation.display_name)
+    with_place = ours.where(AidEntry.about_type == Participation.__tablename__)
+    without = ours.where(AidEntry.kind == AidKind.EARLIER, AidEntry.about_id.is_(None))
+    placed = set(db.session.scalars(with_place))
+    return sorted({row.display_name for row in db.session.execute(without) if row.id in placed})

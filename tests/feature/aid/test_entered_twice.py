@@ -61,3 +61,25 @@ def test_other_sums_and_aid_from_others_are_entered_unasked(browser, session, pl
     paste(browser, amount=2)
     paste(browser, grantor="Kommunen")
     assert total(session) == 15_003
+
+
+def warns(browser):
+    return "counts twice for Fjordlyd" in browser.get("aid.index").text
+
+
+def test_the_worth_of_a_place_beside_another_pasted_sum_is_warned_of(browser, place):
+    paste(browser, amount=4900)
+    assert not warns(browser)
+    browser.fill("aid.enter_earlier", worth(place), slug="fjordlyd")
+    assert warns(browser)
+    paste(browser, grantor="Fylket")
+    assert not warns(browser)
+
+
+def test_a_line_with_another_day_than_its_place_is_warned_of(browser, place):
+    paste(browser, grantor="Fylket")
+    earlier = worth(place) | {"granted_on": str(days(-210).date())}
+    browser.fill("aid.enter_earlier", earlier, slug="fjordlyd")
+    assert not warns(browser)
+    paste(browser)
+    assert warns(browser)
