@@ -10,7 +10,7 @@ from uuid_utils.compat import uuid7
 
 from portal.core.addresses import email_address
 from portal.core.errors import Mistake, NotAllowed, Refused
-from portal.core.wording import N_, Bilingual, Sentence
+from portal.core.wording import N_, Bilingual, Sentence, list_names
 from portal.events import policy, rules
 from portal.events.audit_actions import DelegateAction
 from portal.events.mails import delegates as letters
@@ -54,6 +54,7 @@ SAME_TICKET = Sentence(N_("This is the ticket already. Choose another."))
 FULL = Sentence(N_("This ticket is full, or others wait for it. You keep the ticket you have."))
 HAS_LEFT = Sentence(N_("They have left the organisation. It can register somebody anew."))
 NONE_APPROVED = N_("Nobody was approved, because %(name)s could not be. %(reason)s")
+AFTER_OTHERS = N_("If %(names)s had been approved: %(reason)s")
 REFERENCE_NOT_SAVED = Sentence(
     N_("They are registered again already, without this reference. Open their new registration"
        " and choose “Correct the details”.")
@@ -94,11 +95,15 @@ def approve(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
 
 def approve_all(delegates: Sequence[Delegate], *, actor: Actor, now: datetime) -> None:
     """Approve several in the order they asked, or none: a refusal says whom it is about."""
-    for delegate in sorted(delegates, key=lambda each: each.id):
+    in_order = sorted(delegates, key=lambda each: each.id)
+    for at, delegate in enumerate(in_order):
         try:
             approve(delegate, actor=actor, now=now)
         except Refused as refusal:
-            why = {"name": delegate.name, "reason": refusal.reason}
+            reason = refusal.reason
+            if names := place_aid.names_sharing_room(delegate, in_order[:at], now=now):
+                reason = Sentence(AFTER_OTHERS, {"names": list_names(names), "reason": reason})
+            why = {"name": delegate.name, "reason": reason}
             raise Refused(Sentence(NONE_APPROVED, why)) from None
 
 

@@ -1,14 +1,14 @@
 """A place at an event that is worth more than its price is aid to the company that gets it."""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, literal, select
 
-from portal.aid.queries.ledger import entries_about, taken_back
+from portal.aid.queries.ledger import counted_with, entries_about, survivor_of, taken_back
 from portal.aid.service import ledger
 from portal.aid.service.ceilings import require_room
 from portal.aid.service.ledger import AidWords
@@ -112,6 +112,22 @@ def grant_all(registration: Registration, *, actor: Actor, now: datetime) -> Non
             require_room(registration.organisation, values, now=now)
     for delegate in places:
         grant(delegate, actor=actor, now=now)
+
+
+def names_sharing_room(
+    delegate: Delegate, others: Sequence[Delegate], *, now: datetime
+) -> Sequence[str]:
+    """Name those of the others whose places take of the room that this delegate's aid needs."""
+    company, scheme = delegate.organisation, delegate.ticket.aid_scheme
+    if company is None or scheme is None:
+        return []
+    together = counted_with(survivor_of(company).id, on=today(now=now))
+    return [
+        each.name
+        for each in others
+        if each.state is DelegateState.CONFIRMED and each.ticket.aid_scheme is scheme
+        if each.organisation and survivor_of(each.organisation).id in together
+    ]
 
 
 @contextmanager

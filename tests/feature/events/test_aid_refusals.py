@@ -61,3 +61,19 @@ def test_who_repeats_an_event_is_told_of_a_legal_basis_that_is_not_offered(
     browser.send("events.duplicate_event", slug=stand.event.slug)
     draft = browser.open("GET", browser.response.location)
     assert "not offered any more" in draft.text
+
+
+def test_a_refused_approval_of_several_says_which_places_took_the_room(
+    browser, session, make, firm, stand
+):
+    other = make.Organisation()
+    make.AidHistory(organisation_id=other.id)
+    people = {"Eva": other, "Ola": firm, "Liv": firm, "Per": firm}
+    ids = [
+        make.delegate(stand, "requested", organisation=company, name=name).id
+        for name, company in people.items()
+    ]
+    browser.sign_in(make.staff("events"))
+    page = browser.send("events.deal_with_ticked", {"ids": ids}, slug=stand.event.slug, expect=409)
+    assert re.search("If Ola, Liv had been approved: .* has room for .*10,000", page.text)
+    assert session.scalar(select(AidEntry.id)) is None
