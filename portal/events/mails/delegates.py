@@ -24,6 +24,10 @@ from portal.platform import mail
 from portal.platform.mail import Letter
 
 ASK = N_("Ask %(contact)s whatever you want to know.")
+STAYED_BEHIND = N_(
+    "The registration is from before your organisations were merged, and only the event team can"
+    " change it. Tell %(contact)s who comes instead, or that nobody does."
+)
 #: What somebody wrote, as it is.
 SAID = "%(said)s"
 
@@ -232,6 +236,10 @@ def vacancy_letter(delegate: Delegate, person: Person) -> Letter:
         advice = N_("A place is held for you until %(until)s. Accept it and give it to a colleague,"
                     " or decline it.")  # fmt: skip
     words = LetterTemplate(N_("Who comes to “%(event)s” instead?"), (opening, advice))
+    if delegate.organisation and delegate.organisation.merged_into_id:  # they cannot open it
+        words = replace(words, paragraphs=(opening, STAYED_BEHIND))
+        letter = to_representative(delegate, person, words, contact=name_contact(delegate.event))
+        return replace(letter, button=(OPEN_EVENT, mail.link(f"/events/{delegate.event.slug}")))
     return to_representative(delegate, person, words)
 
 

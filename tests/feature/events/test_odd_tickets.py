@@ -4,6 +4,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import OutgoingMail
+from tests.feature.governance.merges import merge_organisations
 
 
 @pytest.mark.parametrize(
@@ -69,3 +70,23 @@ def test_a_refused_approval_of_several_says_whom_it_is_about(browser, make):
         "events.deal_with_ticked", {"ids": [asking.id]}, slug=event.slug, expect=409
     )
     assert f"Nobody was approved, because {asking.name} could not be." in page.text
+
+
+def test_the_team_fills_a_vacant_place_that_stayed_behind_in_a_merge(app, browser, session, make):
+    ticket = make.ticket(make.Event(max_per_organisation=1), 9)
+    kept, merged = make.Organisation(), make.Organisation()
+    boss, kari = make.colleague(kept), make.colleague(merged, "member")
+    role = make.Affiliation(person=kari, organisation=kept, role="member")
+    make.delegate(ticket, organisation=kept)
+    place = make.delegate(ticket, organisation=merged, person=kari, email=kari.email)
+    merge_organisations(app, session, make, kept, merged)
+    browser.sign_in(boss)
+    browser.fill("members.end_affiliation", slug=kept.slug, id=role.id)
+    letters = select(OutgoingMail.text).filter_by(recipient=boss.email)
+    text = session.scalars(letters.where(OutgoingMail.subject.contains("instead?"))).one()
+    link = next(word for word in text.split() if "/events/" in word)
+    browser.open("GET", link[link.index("/events/") :])
+    assert "only the event team can change it" in " ".join(text.split())
+    browser.sign_in(make.staff("events"))
+    browser.fill("events.substitute", {"name": "Ola", "email": "ola@example.org"}, id=place.id)
+    assert place.name == "Ola"
