@@ -64,3 +64,22 @@ def test_no_aid_returns_without_a_declaration(session, pending, at_once, place, 
     answer = at_once(settle, back)
     assert euros(session) == [-2000, 5000]
     assert "has just taken back" in answer.text
+
+
+def test_reopening_a_cohort_and_an_entry_do_not_wait_for_each_other(
+    app, session, make, pending, place, worth
+):
+    other = make.Participation(cohort=place.cohort, organisation=make.Organisation())
+    place.cohort.held = 2
+    session.commit()
+    worth()
+    ending = WHY | {f"company_{each.id.hex}": "ends" for each in (place, other)}
+    pending("programmes.end_cohort", ending, id=place.cohort_id, move="cancel")()
+    pending("programmes.settle_aid", WHY | {"amount": "2000"}, id=place.id)()
+    reopen = pending("programmes.reopen_cohort", WHY | {"declared": "y"}, id=place.cohort_id)
+    aid = {"scheme": "small", "amount": "700", "currency": "EUR", "purpose": "A desk"}
+    aid |= {"granted_on": days(-200).date(), "place": other.id}
+    enter = pending("aid.enter_earlier", aid, slug=other.organisation.slug)
+    with meanwhile(app, enter, after=(ledger, "lock_scheme")):
+        reopen()
+    assert euros(session) == [-2000, 700, 2000, 5000]

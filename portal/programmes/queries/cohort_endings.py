@@ -221,6 +221,15 @@ def lock_parts(cohort: Cohort) -> LockedParts:
     return locked
 
 
+def lock_places(cohort: Cohort) -> None:
+    """Share the companies of a cohort, then lock their places: before the cohort and any aid."""
+    places = select(Participation).where(Participation.cohort_id == cohort.id)
+    ids = places.with_only_columns(Participation.organisation_id)
+    companies = select(Organisation.id).where(Organisation.id.in_(ids)).order_by(Organisation.id)
+    db.session.execute(companies.with_for_update(read=True, key_share=True))
+    lock_rows(Participation, places)
+
+
 def lock_rows(kind: type[T], statement: Select[T]) -> Sequence[T]:
     """Lock rows, always in order of id, and read afresh what they say."""
     fresh = statement.order_by(kind.id).with_for_update(of=kind)

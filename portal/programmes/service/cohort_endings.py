@@ -251,6 +251,7 @@ def reopen_cohort(
 
     Aid is granted again only if the companies have `declared` what they had from others.
     """
+    queries.lock_places(cohort)
     lock_cohort(cohort.id)
     ending = queries.last_ending(cohort)
     ended = queries.ended_with(cohort, ending)
