@@ -13,6 +13,7 @@ from portal.events.queries.registrations import Colleague
 from portal.events.queries.tickets import Availability
 from portal.models import TicketType
 from portal.platform import language
+from portal.platform.money import amount
 from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.fields import DisplayValue, Label, MaxLength, Validator
 
@@ -23,6 +24,10 @@ NO_NAME = Sentence(N_("Write the name."))
 NO_ADDRESS = Sentence(N_("Write the e-mail address."))
 NO_TICKET = Sentence(N_("Choose a ticket."))
 NEW_PRICE = N_("The price has changed since you opened this page. Now: %(price)s.")
+NEW_AID = N_(
+    "The public aid has changed since you opened this page. Now: %(sum)s for each place."
+    " Price: %(price)s."
+)
 
 
 class PricesShown(DisplayValue, HiddenField):  # type: ignore[misc]  # WTForms has no type hints
@@ -31,12 +36,14 @@ class PricesShown(DisplayValue, HiddenField):  # type: ignore[misc]  # WTForms h
     tickets: Sequence[TicketType] = ()
 
     def display_value(self) -> str:
-        """Note the prices that are on the screen now."""
-        return " ".join(map(price_key, self.tickets))
+        """Note the prices and the aid as they are now."""
+        return " ".join(f"{price_key(each)} {aid_key(each)}" for each in self.tickets)
 
     def why_outdated(self, ticket_id: str) -> Sentence | None:
-        """Say that the chosen ticket has another price than the page showed."""
+        """Say that the chosen ticket has another price, or other aid, than when the page opened."""
         ticket = next((each for each in self.tickets if str(each.id) == ticket_id), None)
+        if ticket and ticket.aid_ore and self.data and aid_key(ticket) not in self.data.split():
+            return Sentence(NEW_AID, {"sum": amount(ticket.aid_ore), "price": price(ticket)})
         if ticket and self.data and price_key(ticket) not in self.data.split():
             return Sentence(NEW_PRICE, {"price": price(ticket)})
         return None
@@ -45,6 +52,11 @@ class PricesShown(DisplayValue, HiddenField):  # type: ignore[misc]  # WTForms h
 def price_key(ticket: TicketType) -> str:
     """Return a ticket with its price as one word."""
     return f"{ticket.id.hex}:{ticket.price_ore or ''}:{ticket.vat_code or ''}"
+
+
+def aid_key(ticket: TicketType) -> str:
+    """Return a ticket with its aid as one word."""
+    return f"{ticket.id.hex}:aid:{ticket.aid_ore or ''}"
 
 
 def email_field(label: Label, *validators: Validator, **more: object) -> EmailField:

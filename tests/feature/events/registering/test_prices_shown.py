@@ -3,8 +3,8 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import Delegate
-from tests.feature.events.registering.conftest import row_fields
+from portal.models import AidEntry, Delegate, ExchangeRate
+from tests.feature.events.registering.conftest import NOW, row_fields
 from tests.support.browser import filled_in
 
 FORM = "main form[method=post]"
@@ -57,3 +57,21 @@ def test_where_no_other_ticket_is_on_sale_the_page_says_so(browser, make, boss, 
     page = browser.get("events.change_ticket", id=place.id)
     assert "No other ticket is on offer to you now." in page.text
     assert not page.select("main form")
+
+
+def test_aid_that_changed_is_shown_before_it_is_granted(
+    browser, another_browser, session, make, event, boss, company
+):
+    session.add(ExchangeRate(quoted_on=NOW.date(), currency="EUR", millionths=10**7, asked_at=NOW))
+    make.AidHistory(organisation_id=company.id)
+    aided = make.ticket(event, 3, aid_ore=20_000_00, aid_scheme=make.AidScheme())
+    assert "20,000" in browser.get("events.event", slug="ibc").main.text
+    opened = filled_in(browser.get("events.register", slug="ibc").select_one(FORM))
+    another_browser.sign_in(make.staff("administrator"))
+    another_browser.fill("events.edit_ticket", {"aid_ore": "80000"}, id=aided.id)
+    anna = row_fields(0, "Anna", "anna@nordlys.no") | {"declares": "y"}
+    page = browser.send("events.register", opened | anna, expect={302, 422}, slug="ibc")
+    assert session.scalar(select(AidEntry.amount)) is None
+    assert "Now: NOK 80,000" in page.main.text
+    browser.send("events.register", filled_in(page.select_one(FORM)), slug="ibc")
+    assert session.scalar(select(AidEntry.amount)) == 80_000_00
