@@ -51,3 +51,24 @@ def test_a_thought_is_followed_to_the_review_of_an_amended_version(browser, make
     review = {"year": str(amended.first_year), "text_en": "Much was done."}
     browser.fill("governance.write_review", review, id=amended.id)
     assert "Much was done." in browser.get("governance.consultation_thought", id=thought.id).text
+
+
+@pytest.mark.parametrize("fate", ["handed_over", "kept", "dropped"])
+def test_a_replaced_version_takes_figures_unless_the_action_went_to_another(
+    browser, make, action, amended, fate
+):
+    make.BodySeat(person=action.owner)
+    [copy] = amended.aims[0].actions
+    is_lost = fate == "handed_over"
+    if is_lost:
+        successor = {"owner_id": str(make.BodySeat().person_id)}
+        browser.fill("governance.hand_over_strategy_action", successor, id=copy.id)
+    elif fate == "dropped":
+        browser.send("governance.remove_strategy_action", id=copy.id)
+    adopt(browser, make, amended)
+    browser.sign_in(action.owner)
+    told = {"value": "7", "read_on": str(days(-1).date())}
+    status = 403 if is_lost else 302
+    browser.send("governance.update_strategy_action", told, id=action.id, expect=status)
+    page = browser.get("governance.strategy_action", id=action.id)
+    assert ("Tell how far it is" not in page.text) is is_lost

@@ -124,6 +124,20 @@ def action(id: UUID, *, actor: Actor | None) -> StrategyAction:
     return present(db.session.scalar(query))
 
 
+def latest_copy(of: StrategyAction) -> StrategyAction:
+    """Return an action of a replaced version as it was adopted last; any other as it is."""
+    if of.aim.strategy.state is not StrategyState.REPLACED:
+        return of
+    copies = (
+        select(StrategyAction)
+        .join(StrategyAction.aim)
+        .join(StrategyAim.strategy)
+        .where(StrategyAction.first_id == of.history_id, Strategy.state.in_(ONCE_IN_FORCE))
+        .order_by(Strategy.state != StrategyState.ADOPTED, Strategy.number.desc())
+    )
+    return db.session.scalar(copies.limit(1)) or of
+
+
 def review(id: UUID, *, actor: Actor) -> StrategyReview:
     """Find the review of a year."""
     query = StrategyReview.visible_to(actor).where(StrategyReview.id == id)

@@ -15,7 +15,7 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.queries.seats import has_left
 from portal.governance.meetings.service.resolutions import next_number
-from portal.governance.strategy import mails, rules
+from portal.governance.strategy import mails, policy, rules
 from portal.governance.strategy.audit_actions import StrategyAuditAction
 from portal.governance.strategy.queries import strategies as queries
 from portal.governance.strategy.workflow import STRATEGY
@@ -380,6 +380,11 @@ def share(strategy: Strategy, *, public: bool, actor: Actor, now: datetime) -> N
     if strategy.audience is not audience:
         strategy.audience = audience
         audit.record(StrategyAuditAction.SHARED, strategy, actor=actor, now=now)
+
+
+def may_update(actor: Actor, action: StrategyAction) -> bool:
+    """Tell whether somebody updates an action, in its latest version too: they share figures."""
+    return policy.updates(actor, action) and policy.updates(actor, queries.latest_copy(action))
 
 
 def update_action(
