@@ -21,7 +21,6 @@ from portal.governance.meetings.queries.members import MembersThere, members_the
 from portal.models import (
     Actor,
     BodyMeeting,
-    BodyMeetingState,
     BodySeat,
     MeetingAttendance,
     MeetingMinutes,
@@ -121,11 +120,12 @@ def readable_items(
     items = []
     for each in minutes.items:
         people = out.get(UUID(each["id"]), ())
-        if any(person.id == actor.id for person in people):
+        is_out = any(person.id == actor.id for person in people)
+        if "stepped_out" in each:  # older minutes kept no names
+            people = [db.session.get_one(Person, UUID(id)) for id in each["stepped_out"]]
+        if is_out:
             items.append(MinutedItem(title=each["title"], stepped_out=people, hidden=True))
             continue
-        if meeting.state is BodyMeetingState.HELD and "stepped_out" in each:  # being corrected
-            people = [db.session.get_one(Person, UUID(id)) for id in each["stepped_out"]]
         resolved = [resolutions[id] for id in each["resolutions"]]
         item = MinutedItem(
             title=each["title"], text=each["text"], resolutions=resolved, stepped_out=people,

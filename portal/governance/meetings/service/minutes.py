@@ -87,7 +87,7 @@ def send(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MeetingMinutes
     resolved = queries.resolutions_of([item.id for item in meeting.items])
     require_quorum(meeting, resolved, now=now)
     require_voters(meeting, resolved, now=now)
-    there, out = attendances(meeting), queries.people_who_stepped_out(meeting)
+    there, out = attendances(meeting), stepped_out_to_name(meeting, now=now)
     minutes = MeetingMinutes(
         meeting=meeting, number=before.number + 1 if before else 1, created_at=now,
         sent_by_id=actor.id,
@@ -110,6 +110,16 @@ def send(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MeetingMinutes
     if of_members(meeting):
         write_later(meeting, MINUTES)
     return minutes
+
+
+def stepped_out_to_name(meeting: BodyMeeting, *, now: datetime) -> Mapping[UUID, Sequence[Person]]:
+    """Return who stepped out of which item, but for those who had no seat at the meeting."""
+    out = queries.people_who_stepped_out(meeting)
+    if not out or of_members(meeting):
+        return out
+    holders = (place.seat.person for place in places(meeting, now=now))
+    seated = {person.merged_into_id or person.id for person in holders}
+    return {id: [each for each in people if each.id in seated] for id, people in out.items()}
 
 
 def freeze_presence(

@@ -368,3 +368,16 @@ def test_why_a_proposal_is_taken_back_is_not_for_who_stepped_out(
     browser.fill("governance.cancel_procedure", {"reason": "The rent went up."}, id=procedure.id)
     told = {letter.recipient for letter in mails() if "The rent went up." in letter.text}
     assert told == {kari.email, eva.email}
+
+
+def test_minutes_do_not_name_an_incoming_member_as_stepped_out(browser, loan, per, elect):
+    liv = elect("Liv Moe", starts_at=days(0)).person
+    for person in (per, liv):
+        browser.fill("governance.step_out", {"person_id": str(person.id)}, id=loan.id)
+    browser.press("governance.meeting", "Send the minutes", id=loan.meeting_id)
+    page = browser.get("governance.minutes", id=loan.meeting_id).main
+    assert "Stepped out: Per Dahl" in page.text
+    assert "Liv Moe" not in page.text
+    browser.sign_in(liv)
+    page = browser.get("governance.minutes", id=loan.meeting_id).main
+    assert not any(words in page.text for words in ("Liv Moe", *SECRETS))
