@@ -2,17 +2,20 @@
 
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, exists, func, select
+from sqlalchemy import ColumnElement, case, exists, func, select
 from sqlalchemy.orm import InstrumentedAttribute
 
 from portal.core.wording import N_
+from portal.governance.meetings.audit_actions import ResolutionAction
 from portal.models import (
     AgendaItem,
+    AuditEvent,
     BodyMeeting,
     BodySeat,
     FollowUp,
     GovernanceAudience,
     MeetingAttendance,
+    Person,
     Recusal,
     Resolution,
     WrittenAnswer,
@@ -46,6 +49,21 @@ def by_seat(column: InstrumentedAttribute[UUID]) -> Condition:
 OWNER_READS = (Resolution.audience != GovernanceAudience.BODY) | ~exists().where(
     Recusal.item_id == Resolution.item_id, Recusal.person_id == FollowUp.owner_id
 )
+#: Who said last that a resolution is carried out, and so wrote the note.
+NOTE_AUTHOR = (
+    select(func.coalesce(Person.merged_into_id, Person.id))
+    .join(AuditEvent, AuditEvent.actor_id == Person.id)
+    .where(
+        AuditEvent.subject_type == Resolution.__tablename__,
+        AuditEvent.subject_id == FollowUp.resolution_id,
+        AuditEvent.action == ResolutionAction.DONE.value,
+    )
+    .order_by(AuditEvent.seq.desc())
+    .limit(1)
+    .scalar_subquery()
+)
+#: On what a body keeps to itself, a copy has only the owner's own note: they may have left it.
+SHOWS_NOTE = (Resolution.audience != GovernanceAudience.BODY) | (FollowUp.owner_id == NOTE_AUTHOR)
 HOLDINGS = (
     DataCategory(
         key="body_meetings",
@@ -98,8 +116,8 @@ HOLDINGS = (
         keys=(FollowUp.owner_id,),
         belongs_to=by_person(FollowUp.owner_id),
         exported=(
-            Resolution.number, Resolution.title, FollowUp.due_on, FollowUp.state, FollowUp.note,
-            FollowUp.closed_at,
+            Resolution.number, Resolution.title, FollowUp.due_on, FollowUp.state,
+            case((SHOWS_NOTE, FollowUp.note), else_="").label("note"), FollowUp.closed_at,
         ),
         joined=lambda rows: rows.join(FollowUp.resolution).where(OWNER_READS),
         on_erasure=Erasure.KEPT,

@@ -12,6 +12,7 @@ from portal.models import (
 from tests.factories.base import days
 from tests.factories.members import today
 from tests.feature.programmes.records import mails
+from tests.support.own_data import in_copy
 
 
 @pytest.fixture
@@ -104,3 +105,20 @@ def test_a_seat_that_waits_for_a_successor_keeps_its_whole_voice(app, browser, s
     browser.send("governance.consultation_response", answer, id=voice.id)
     assert voice.sent_at
     browser.send("governance.take_response_back", id=voice.id, expect=302)
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(("audience", "later"), [("body", ""), ("members", "Two millions.")])
+def test_a_copy_has_no_note_of_others_on_what_a_body_keeps_to_itself(
+    app, browser, office, make, audience, later
+):
+    seat = make.BodySeat()
+    made = make.Resolution(body=seat.body, audience=audience)
+    office.fill("governance.entrust_resolution", {"owner_id": str(seat.person_id)}, id=made.id)
+    office.send("governance.end_seat", id=seat.id)
+    browser.sign_in(seat.person)
+    browser.fill("governance.resolution", {"note": "I phoned."}, id=made.id)
+    assert [row["note"] for row in in_copy(app, seat.person, "follow_ups")] == ["I phoned."]
+    office.send("governance.reopen_follow_up", id=made.id)
+    office.fill("governance.resolution", {"note": "Two millions."}, id=made.id)
+    assert [row["note"] for row in in_copy(app, seat.person, "follow_ups")] == [later]
