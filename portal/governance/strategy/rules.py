@@ -91,6 +91,13 @@ def why_questions_stay(consultation: Consultation) -> Sentence | None:
     return None if consultation.state is ConsultationState.DRAFT else ASKED_ALREADY
 
 
+def draft_fingerprint(strategy: Strategy) -> str:
+    """Return a short hash of a version with its aims and actions, to detect later changes."""
+    aims = sorted((aim.id, aim.version) for aim in strategy.aims)
+    actions = sorted((each.id, each.version) for aim in strategy.aims for each in aim.actions)
+    return short_hash(strategy.version, aims, actions)
+
+
 def why_frozen(strategy: Strategy) -> Sentence | None:
     """Say why the words of a version cannot be changed."""
     return None if strategy.state in UNFROZEN else FROZEN

@@ -10,6 +10,7 @@ from portal.platform import jobs
 from tests.factories.base import days
 from tests.feature.governance.meetings.test_written_procedures import answer, proposal
 from tests.feature.governance.merges import merge_people
+from tests.support.browser import filled_in
 
 MISTAKE = {"reason": "The board adopted the other draft."}
 
@@ -120,3 +121,19 @@ def test_who_left_the_board_but_sits_in_a_group_reads_no_resolution(office, sess
     office.press("governance.procedure", "Count the answers", id=procedure.id)
     office.sign_in(gone.person)
     office.get("governance.resolution", id=session.scalar(select(Resolution.id)), expect=404)
+
+
+@pytest.mark.parametrize("way", ["governance.adopt_strategy", "governance.adopt_first_strategy"])
+def test_a_draft_that_changed_is_read_before_it_is_adopted(office, another_browser, make, way):
+    strategy, form = draft(make, "Growth"), "main form[method=post]"
+    action = make.StrategyAction(aim=strategy.aims[0], owner=make.staff("editor"), position=1)
+    resolution = make.Resolution(decided_on=days(0).date())
+    opened = filled_in(office.get(way, id=strategy.id).select_one(form))
+    another_browser.sign_in(make.staff("membership"))
+    another_browser.fill("governance.edit_strategy_action", {"title_en": "Sell it"}, id=action.id)
+    answers = {"resolution_id": resolution.id, "decided_on": "2024-05-02"}
+    page = office.send(way, opened | answers, id=strategy.id, expect={302, 422})
+    assert strategy.state == "draft"
+    assert "The draft was changed since you opened this page." in page.main.text
+    office.send(way, filled_in(page.select_one(form)), id=strategy.id)
+    assert strategy.state == "adopted"

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import SelectField
+from wtforms import HiddenField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import (
     DataRequired,
@@ -336,6 +336,7 @@ class AdoptForm(Form):
         coerce=as_optional_id,
         validators=[InputRequired(_("Choose the resolution that adopted it."))],
     )
+    seen = HiddenField()
 
     offered: dict[UUID, Resolution]
 
@@ -343,6 +344,7 @@ class AdoptForm(Form):
     def about(cls, strategy: Strategy) -> Self:
         """Offer what can have adopted it."""
         form = cls()
+        form.seen.render_kw = {"value": rules.draft_fingerprint(strategy)}
         resolutions = queries.resolutions(strategy, actor=current_actor())
         form.offered = {each.id: each for each in resolutions}
         form.resolution_id.choices = [SelectChoice("", _("Choose a resolution"))] + [
@@ -361,12 +363,14 @@ class AdoptFirstForm(Form):
 
     body_id = SelectField(_("Who adopted it"), coerce=as_optional_id)
     decided_on = DayField(_("On which day"), validators=[InputRequired(_("Choose the day."))])
+    seen = HiddenField()
     offered: dict[UUID, Body]
 
     @classmethod
-    def about(cls, _strategy: Strategy) -> Self:
+    def about(cls, strategy: Strategy) -> Self:
         """Offer the bodies that adopt strategies."""
         form = cls()
+        form.seen.render_kw = {"value": rules.draft_fingerprint(strategy)}
         form.offered = {each.id: each for each in queries.deciding_bodies()}
         form.body_id.choices = [
             SelectChoice(each.id, localized_text(each, "name")) for each in form.offered.values()

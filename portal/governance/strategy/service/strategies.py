@@ -58,6 +58,7 @@ READ_ALREADY = Sentence(N_("Others read this version. Take it back first."))
 NEVER_IN_FORCE = Sentence(
     N_("No body adopted this version. Write the review below the strategy in force.")
 )
+CHANGED = Sentence(N_("The draft was changed since you opened this page. Read it once more."))
 NOT_YET = Sentence(N_("This day has not come yet."))
 Part = StrategyAim | StrategyAction
 Numbered = Part | ConsultationQuestion
@@ -292,20 +293,29 @@ def take_back(strategy: Strategy, *, actor: Actor, now: datetime) -> None:
     audit.record(StrategyAuditAction.TAKEN_BACK, strategy, actor=actor, now=now, about=about)
 
 
-def require_aims(strategy: Strategy) -> None:
-    """Lock a version, and refuse one that has no aims by now."""
+def require_aims(strategy: Strategy, seen: str | None = None) -> None:
+    """Lock a version, and refuse one that has no aims by now, or is not the draft `seen`."""
     lock(strategy)
     db.session.expire(strategy, ["aims"])
     if not strategy.aims:
         raise Refused(EMPTY)
+    if seen and strategy.state in rules.UNFROZEN and seen != rules.draft_fingerprint(strategy):
+        raise Mistake("seen", CHANGED)
 
 
-def adopt(strategy: Strategy, resolution: Resolution, *, actor: Actor, now: datetime) -> None:
+def adopt(
+    strategy: Strategy,
+    resolution: Resolution,
+    *,
+    seen: str | None = None,
+    actor: Actor,
+    now: datetime,
+) -> None:
     """Enter which resolution adopted a version: it is in force, and its words stay.
 
     Of the version in force that puts right which one it was.
     """
-    require_aims(strategy)
+    require_aims(strategy, seen)
     lock(resolution)
     if resolution.id not in {each.id for each in queries.resolutions(strategy, actor=actor)}:
         raise Mistake("resolution_id", NOT_ABOUT_IT)
@@ -343,10 +353,16 @@ def notify_owners(action: StrategyAction, former_id: UUID, *, actor: Actor, now:
 
 
 def adopt_first(
-    strategy: Strategy, body: Body, decided_on: date, *, actor: Actor, now: datetime
+    strategy: Strategy,
+    body: Body,
+    decided_on: date,
+    *,
+    seen: str | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> None:
     """Enter the strategy that a body adopted before the portal knew any, with its resolution."""
-    require_aims(strategy)
+    require_aims(strategy, seen)
     if queries.strategy_in_force(actor=actor):
         raise Refused(NOT_THE_FIRST)
     if decided_on > rules.local_day(now=now):

@@ -144,7 +144,13 @@ def adopt_strategy(strategy: Strategy, form: AdoptForm) -> ResponseReturnValue:
     if not form.accepted:
         is_first = queries.strategy_in_force(actor=current_actor()) is None
         return form.page("governance/strategy/adopt.html", strategy=strategy, is_first=is_first)
-    service.adopt(strategy, form.chosen_resolution(), actor=current_actor(), now=request_time())
+    service.adopt(
+        strategy,
+        form.chosen_resolution(),
+        seen=form.seen.data,
+        actor=current_actor(),
+        now=request_time(),
+    )
     flash(_("The strategy is adopted, and its words stay as they are."), "good")
     return redirect(url_for(".strategy"))
 
@@ -156,7 +162,9 @@ def adopt_first_strategy(strategy: Strategy, form: AdoptFirstForm) -> ResponseRe
     if not form.accepted:
         return form.page("governance/strategy/adopt_first.html", strategy=strategy)
     decided_on, actor, now = form.decided_on.data, current_actor(), request_time()
-    service.adopt_first(strategy, form.body(), decided_on, actor=actor, now=now)
+    service.adopt_first(
+        strategy, form.body(), decided_on, seen=form.seen.data, actor=actor, now=now
+    )
     flash(_("The strategy is adopted, and its words stay as they are."), "good")
     return redirect(url_for(".strategy"))
 
