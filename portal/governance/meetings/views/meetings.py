@@ -117,7 +117,9 @@ def edit_meeting(meeting: BodyMeeting, form: EditMeetingForm) -> ResponseReturnV
     """Change when and where a meeting is."""
     if not form.accepted:
         closed = service.why_not_editable(meeting, now=request_time())
-        return form.page("governance/meetings/edit.html", meeting=meeting, closed=closed)
+        panels = of_coming_meeting(meeting, actor=current_actor(), now=request_time())
+        page = "governance/meetings/edit.html"
+        return form.page(page, meeting=meeting, panels=panels, closed=closed)
     version, actor, now = form.edited_version.data, current_actor(), request_time()
     service.edit(meeting, form.facts(), version=version, **form.words(), actor=actor, now=now)
     flash(_("Saved."), "good")
@@ -151,7 +153,8 @@ def cancel_meeting(meeting: BodyMeeting, form: CancelForm) -> ResponseReturnValu
     if not form.accepted:
         closed = MEETING.why_closed("cancel", meeting, actor=current_actor())
         page = "governance/meetings/cancel.html"
-        return form.page(page, meeting=meeting, missed=missed, closed=closed)
+        panels = of_coming_meeting(meeting, actor=current_actor(), now=now)
+        return form.page(page, meeting=meeting, missed=missed, panels=panels, closed=closed)
     service.cancel(meeting, reason=form.reason.data or "", actor=current_actor(), now=now)
     if missed:
         flash(_("That is written down. Whoever the portal called is told why."))

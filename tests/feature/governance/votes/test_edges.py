@@ -124,3 +124,22 @@ def test_the_office_reads_how_many_voters_get_no_letter(office, make, bounce):
         office.send(f"governance.{deed}", {"reason": "Too early."}, id=id)
         page = office.open("GET", office.response.location)
         assert "Our letters to 1 of those who may vote or stand come back." in page.text
+
+
+@pytest.mark.parametrize("deed", ["edit_meeting", "cancel_meeting"])
+def test_who_moves_or_cancels_an_assembly_reads_that_its_secret_votes_stay(browser, make, deed):
+    ballot = make.Ballot(
+        title_en="New chair", secret=True, state=BallotState.SCHEDULED,
+        opens_at=days(30), closes_at=days(31),
+    )  # fmt: skip
+    meeting = make.BodyMeeting(body=ballot.body, starts_at=ballot.opens_at)
+    browser.sign_in(make.staff("membership"))
+    assert "New chair" in browser.get("governance.meeting", id=meeting.id).text
+    form = browser.get(f"governance.{deed}", id=meeting.id).text
+    later = {"starts_at": f"{days(44):%Y-%m-%d}T12:00"}
+    answers = later if deed == "edit_meeting" else {"reason": "A strike."}
+    browser.fill(f"governance.{deed}", answers, id=meeting.id)
+    assert "New chair" not in browser.get("governance.meeting", id=meeting.id).text
+    assert ballot.state is BallotState.SCHEDULED
+    assert "New chair" in form
+    assert "Secret votes do not follow" in form
