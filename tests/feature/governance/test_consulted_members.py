@@ -2,10 +2,13 @@
 
 from datetime import timedelta
 
+import pytest
 from sqlalchemy import select
 
+from portal.core import clock
 from portal.models import Consultation
 from tests.factories.members import today
+from tests.feature.governance.test_consultations import letters, work
 
 
 def test_asking_the_assembly_asks_every_member(browser, make, session):
@@ -32,3 +35,26 @@ def test_a_body_stays_asked_once_it_has_opened(browser, make):
         "governance.edit_consultation", {"bodies": []}, id=consultation.id, expect=422
     )
     assert "stay asked" in page.select_one("#bodies-error").text
+
+
+@pytest.mark.parametrize(("last", "reminders"), [(30, 2), (11, 1)])
+def test_a_last_day_that_moves_far_is_reminded_of_again(
+    app, at, browser, session, make, last, reminders
+):
+    make.colleague(make.voting_member(), "representative", email="kari@fjord.example")
+    start, first = clock.now(), today()
+    consultation = make.Consultation(opens_on=first, closes_on=first + timedelta(days=10))
+
+    def work_on(day):
+        at(start + timedelta(days=day))
+        session.commit()
+        work(app)
+
+    work_on(0)
+    work_on(9)
+    browser.sign_in(make.staff("membership"))
+    longer = {"closes_on": str(first + timedelta(days=last))}
+    browser.fill("governance.edit_consultation", longer, id=consultation.id)
+    work_on(last - 2)
+    work_on(last - 1)
+    assert sum(subject.startswith("Until ") for subject in letters(session)) == reminders

@@ -137,6 +137,8 @@ def edit_consultation(
     require_free_year(consultation, terms.closes_on.year)
     if terms.closes_on != consultation.closes_on:  # it may take answers again
         consultation.asked_count = consultation.answered_count = None
+        if terms.closes_on > rules.local_day(now=now) + rules.REMINDED_BEFORE:
+            responses.forget_reminders(consultation)
     change(consultation, terms)
     consultation.bodies = [*bodies]
     bump_version(consultation)

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import and_, select
+from sqlalchemy import and_, select, update
 from sqlalchemy.orm import selectinload
 
 from portal.core.errors import Refused, present
@@ -233,6 +233,15 @@ def remind(response: ConsultationResponse, *, now: datetime) -> None:
             return
         people = people_behind(response, now=now)
         mail.queue(*(mails.reminder_letter(response, person) for person in people))
+
+
+def forget_reminders(consultation: Consultation) -> None:
+    """Let those who were reminded of a last day be reminded of the new one."""
+    reminded = update(ConsultationResponse).where(
+        ConsultationResponse.consultation_id == consultation.id,
+        ConsultationResponse.reminded_at.is_not(None),
+    )
+    db.session.execute(reminded.values(reminded_at=None))
 
 
 def recipients_of(response: ConsultationResponse, *, now: datetime) -> Sequence[Person]:
