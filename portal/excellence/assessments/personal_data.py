@@ -2,7 +2,7 @@
 
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, select
+from sqlalchemy import ColumnElement, Select, and_, case, or_, select
 
 from portal.core.wording import N_
 from portal.models import (
@@ -21,6 +21,13 @@ from portal.platform.personal_data import (
 )
 
 PROOF = N_("Who judged the cluster, and what they said, is a part of how it got its label.")
+#: What the office answers after an expert's access has ended is not theirs to read.
+ANSWERED_IN_TIME = and_(
+    ExpertQuestion.answered_at < Assessment.visit_ends_at,
+    or_(
+        AssessmentExpert.ended_at.is_(None), ExpertQuestion.answered_at < AssessmentExpert.ended_at
+    ),
+)
 
 
 def own_parts(subject: DataSubject) -> ColumnElement[bool]:
@@ -64,7 +71,12 @@ HOLDINGS = (
         label=N_("What they asked as an expert"),
         model=ExpertQuestion,
         belongs_to=own_questions,
-        exported=(ExpertQuestion.question, ExpertQuestion.created_at, ExpertQuestion.answer),
+        exported=(
+            ExpertQuestion.question,
+            ExpertQuestion.created_at,
+            case((ANSWERED_IN_TIME, ExpertQuestion.answer)).label("answer"),
+        ),
+        joined=lambda rows: rows.join(ExpertQuestion.expert).join(AssessmentExpert.assessment),
         on_erasure=Erasure.KEPT,
         reason=PROOF,
     ),

@@ -172,3 +172,8 @@ def not_preparing(assessment: Assessment) -> Sentence | None:
 def gets_letters(expert: AssessmentExpert) -> bool:
     """Tell whether an expert is written to: their part goes on, and their account is in use."""
     return expert.ended_at is None and expert.person.state is PersonState.ACTIVE
+
+
+def gets_answers(expert: AssessmentExpert, *, now: datetime) -> bool:
+    """Tell whether an expert is sent an answer: like the evidence, only until the visit ends."""
+    return gets_letters(expert) and not_over(expert.assessment, now=now) is not None

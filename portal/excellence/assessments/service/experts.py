@@ -141,5 +141,5 @@ def answer(
     is_new = question.answer != text
     question.answer, question.answered_at, question.answered_by_id = text, now, actor.id
     audit.record(AssessmentAction.QUESTION_ANSWERED, assessment, actor=actor, now=now)
-    if is_new and rules.gets_letters(question.expert):
+    if is_new and rules.gets_answers(question.expert, now=now):
         mail.queue(mails.answer_letter(question))

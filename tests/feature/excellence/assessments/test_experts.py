@@ -16,6 +16,7 @@ from portal.models import (
 from tests.architecture.sample_data.assessment import evidence
 from tests.factories.base import days
 from tests.support.browser import data_to_submit
+from tests.support.own_data import in_copy
 
 
 @pytest.fixture
@@ -234,3 +235,22 @@ def test_asking_from_an_older_tab_empties_no_score(browser, session, expert, fro
     browser.fill("assessments.pack_question", {"points": "3", "comment": "Solid."}, **first)
     browser.send("assessments.score", older | {"then": "ask"}, **first)
     assert session.scalars(select(ExpertScore)).one().points == 3
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("ended", ["visit", "part"])
+def test_an_answer_after_their_access_ended_is_in_no_letter_and_no_copy(
+    app, at, browser, session, make, office, expert, frozen, ended
+):
+    early, late = (make.ExpertQuestion(expert=expert) for _each in range(2))
+    browser.fill("assessments.answer", {"answer": "All of them."}, id=early.id)
+    later = frozen.visit_ends_at if ended == "visit" else days(1)
+    at(later)
+    browser.sign_in(office, now=later)
+    if ended == "part":
+        browser.press("assessments.assessment", "End their part", id=frozen.id)
+    browser.fill("assessments.answer", {"answer": "Nordlys left."}, id=late.id)
+    assert not any("Nordlys" in each.text for each in letters_to(session, expert.person.email))
+    assert "No letter is sent" in browser.get("assessments.assessment", id=frozen.id).text
+    copied = in_copy(app, expert.person, "expert_questions")
+    assert {row["answer"] for row in copied} == {"All of them.", None}
