@@ -70,3 +70,26 @@ def test_no_document_comes_or_goes_while_the_evidence_is_frozen(app, browser, se
     browser.send("assessments.add_document", sent, id=assessment.id, position=2, expect=409)
     browser.send("assessments.remove_document", id=document.id, expect=409)
     assert session.scalars(select(AssessmentDocument)).all() == [document]
+
+
+def test_nearer_the_visit_a_wrong_file_goes_by_beginning_anew(
+    app, browser, session, make, office, assessment
+):
+    expert = make.AssessmentExpert(assessment=assessment).person
+    freeze(app, browser, session, assessment)
+    plan_visit(app, browser, assessment, 5)
+    told = browser.get("assessments.assessment", id=assessment.id).text
+    wrong = session.scalars(select(StoredFile.id)).all()
+    browser.fill("assessments.give_up", {"reason": "A wrong file"}, id=assessment.id)
+    browser.press("assessments.index", "Begin to get ready")
+    anew = session.scalars(select(Assessment).filter_by(state="preparing")).one()
+    copy = session.scalars(select(AssessmentDocument).filter_by(assessment_id=anew.id)).one()
+    browser.send("assessments.remove_document", id=copy.id)
+    plan_visit(app, browser, anew, 5)
+    browser.press("assessments.freeze", "Freeze the evidence", id=anew.id)
+    browser.fill("assessments.invite_expert", {"email": expert.email}, id=anew.id)
+    browser.sign_in(expert)
+    assert "Salaries" not in browser.get("assessments.pack_question", id=anew.id, position=2).text
+    for id in wrong:
+        browser.get("files.show", id=id, expect=404)
+    assert "give this assessment up" in told
