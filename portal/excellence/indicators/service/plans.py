@@ -98,6 +98,17 @@ def displaced(earlier: IndicatorSet, later: IndicatorSet | None) -> Sequence[Ind
     return [each for each in earlier.indicators if following.get(each.id) != by_code.get(each.code)]
 
 
+def former_codes(rows: Sequence[SheetIndicator], own: IndicatorSet | None) -> Mapping[str, str]:
+    """Return the numbers that rows of the same name have in a set, by their new ones."""
+    indicators = own.indicators if own else ()
+    former = {}
+    for row in rows:
+        codes = [each.code for each in indicators if row.name.casefold() in names_of(each)]
+        if codes and row.code not in codes:
+            former[row.code] = codes[0]
+    return former
+
+
 def names_of(indicator: Indicator) -> set[str]:
     """Return what an indicator is called in each language, whatever its letter case."""
     return {name.casefold() for name in (indicator.name_en, indicator.name_nb) if name}

@@ -9,7 +9,7 @@ from portal.excellence.indicators.forms.sets import IndicatorForm, SetForm
 from portal.excellence.indicators.queries import indicators as queries
 from portal.excellence.indicators.service import first_set
 from portal.excellence.indicators.service import sets as service
-from portal.excellence.indicators.service.plans import plan
+from portal.excellence.indicators.service.plans import former_codes, plan
 from portal.excellence.indicators.views.blueprint import bp
 from portal.models import Indicator, IndicatorSet
 from portal.platform import language
@@ -36,7 +36,8 @@ def bring_set(form: SetForm) -> ResponseReturnValue:
     """Show a sheet as we read it, and let it count when that was seen."""
     if not form.accepted:
         planned = plan(form.indicators) if form.seen.data else ()
-        return form.page("excellence/indicators/bring_set.html", planned=planned)
+        former = former_codes([each.row for each in planned], queries.set_in_force(queries.today()))
+        return form.page("excellence/indicators/bring_set.html", planned=planned, former=former)
     actor, now, key = current_actor(), request_time(), form.key.data
     brought = service.bring_set(form.words(), form.indicators, key=key, actor=actor, now=now)
     if brought is not queries.set_in_force(today(now=now)):

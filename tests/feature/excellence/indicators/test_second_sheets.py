@@ -110,3 +110,12 @@ def test_a_sheet_that_begins_before_another_says_that_it_does_not_count(browser,
         seen = browser.fill("label.bring_set", words, expect=200).select_one("input[name=seen]")
         browser.fill("label.bring_set", words | {"seen": seen["value"]})
     assert "but they do not count" in browser.get("label.sets").text
+
+
+def test_a_sheet_names_the_indicators_that_leave_their_documents_behind(browser, first):
+    preview = read_set(browser, ONE_MORE)
+    assert "4.3 Written strategy: until now 4.2" in preview
+    assert "4.4 Action plan: until now 4.3" in preview
+    assert "These get another number" not in read_set(browser, ONE_MORE, name="2028")
+    back = read_set(browser, "No;Indicator;Minimum\n4.3;Action plan;yes\n", name="2029")
+    assert "4.3 Action plan: until now 4.4" in back
