@@ -166,16 +166,16 @@ def change_task(
         raise Refused(rules.GIVEN_UP)
     before, was_done = task.owner, task.done_at is not None
     require_version(task, version, theirs={name: getattr(task, name) for name in asdict(words)})
-    is_new = words.owner_id != before.id
+    is_new, is_moved = words.owner_id != before.id, words.due_on != task.due_on
     if is_new or was_done:
         require_colleague(words, now=now)
-    if words.due_on < rules.own_day(now) and words.due_on != task.due_on:
+    if words.due_on < rules.own_day(now) and is_moved:
         raise Mistake("due_on", PAST)
     for name, value in asdict(words).items():
         setattr(task, name, value)
     task.done_at = None
     audit.record(AssessmentAction.TASK_CHANGED, task, actor=actor, now=now)
-    if is_new or was_done:
+    if is_new or was_done or (is_moved and is_colleague(before.id, now=now)):
         notify_owner(task, actor=actor)
     if is_new and not was_done:
         notify_former_owner(task, before, actor=actor, now=now)
@@ -193,9 +193,14 @@ def finish_task(task: AssessmentTask, note: str, *, actor: Actor, now: datetime)
         raise Refused(DONE_ALREADY)
 
 
+def is_colleague(person_id: UUID, *, now: datetime) -> bool:
+    """Tell whether somebody works for the cluster."""
+    return person_id in {person.id for person in colleagues(now=now)}
+
+
 def require_colleague(words: TaskWords, *, now: datetime) -> None:
     """Require that a task goes to somebody who works for the cluster."""
-    if words.owner_id not in {person.id for person in colleagues(now=now)}:
+    if not is_colleague(words.owner_id, now=now):
         raise Mistake("owner_id", NOT_OURS)
 
 
@@ -210,5 +215,5 @@ def notify_former_owner(
     task: AssessmentTask, former: Person, *, actor: Actor, now: datetime
 ) -> None:
     """Write to whoever has a task no more, while they work here."""
-    if former.id != actor.id and former.id in {each.id for each in colleagues(now=now)}:
+    if former.id != actor.id and is_colleague(former.id, now=now):
         mail.queue(mails.task_taken(task, former))

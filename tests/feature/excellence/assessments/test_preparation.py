@@ -335,3 +335,15 @@ def test_no_task_of_what_was_given_up_is_given_again(browser, session, make, beg
     browser.send("assessments.change_task", data_to_submit(opened), id=task.id, expect=409)
     assert session.scalars(select(OutgoingMail)).all() == []
     assert "give it again" not in browser.get("assessments.task", id=task.id).text
+
+
+@pytest.mark.parametrize("works_here", [True, False])
+def test_who_has_a_task_hears_of_its_new_day(browser, session, make, works_here):
+    owner = make.staff("editor") if works_here else make.Person()
+    task = make.AssessmentTask(owner=owner, title="Get the CVs", due_on=days(60).date())
+    browser.sign_in(make.staff("membership"))
+    soon = days(5).date()
+    for _time in range(2):
+        browser.fill("assessments.change_task", {"due_on": str(soon)}, id=task.id)
+    sent = session.execute(select(OutgoingMail.recipient, OutgoingMail.subject)).all()
+    assert sent == [(owner.email, f"For you by {soon.day} {soon:%B %Y}: Get the CVs")] * works_here
