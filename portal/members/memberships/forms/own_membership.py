@@ -1,13 +1,13 @@
 """Forms for those who bind a member: give notice, ask for another year or another kind."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Self
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, RadioField
+from wtforms import BooleanField, HiddenField, RadioField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired
+from wtforms.validators import InputRequired, ValidationError
 
 from portal.members.accounts.forms import throttling
 from portal.members.accounts.forms.fields import text_field
@@ -19,8 +19,11 @@ from portal.platform import cluster
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import day, localized_text
 from portal.platform.money import amount
+from portal.platform.versions import short_hash
 from portal.web.forms.form import BlankForm, Form
 from portal.web.forms.words import WordField
+
+CHANGED = _("The price has changed since you opened this page. Read it once more, then send.")
 
 
 class ResignForm(BlankForm):
@@ -43,7 +46,10 @@ class AskForm(Form):
         _("From when?"), [InputRequired(_("Choose one."))], coerce=WordField(TierRequestTakes)
     )
     message = text_field(_("What should we know about it?"), most=1000)
+    shown = HiddenField()
     begins_on: Any = None
+    #: By kind, a hash of its prices: today and in the next period.
+    marks: Mapping[str, str] = {}
 
     @classmethod
     def about(cls, membership: Membership) -> Self:
@@ -63,6 +69,11 @@ class AskForm(Form):
             )
             for tier in form.every_tier
         ]
+        form.marks = {
+            str(tier.id): short_hash(tier.id, at_once.get(tier.id), costs.get(tier.id))
+            for tier in form.every_tier
+        }
+        form.shown.render_kw = {"value": " ".join(form.marks.values())}
         form.takes.choices = list(form.moments(running=running))
         if not form.is_submitted():
             form.tier.data = str(present) if present else None
@@ -86,6 +97,12 @@ class AskForm(Form):
         yield SelectChoice(TierRequestTakes.NEXT_PERIOD, label)
         if running:
             yield SelectChoice(TierRequestTakes.AT_ONCE, _(TierRequestTakes.AT_ONCE.label))
+
+    def validate_tier(self, field: RadioField) -> None:
+        """Require that the page showed the chosen kind with its present prices."""
+        mark = self.marks.get(field.data)
+        if mark and self.shown.data and mark not in self.shown.data.split():
+            raise ValidationError(str(CHANGED))
 
     def read(self) -> None:
         """Count the letter."""

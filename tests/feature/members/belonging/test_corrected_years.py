@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import MergeRecord, RenewalRun, SizeClass, TierRequest
+from tests.support.browser import filled_in
 
 YEAR, NEXT_YEAR = ("2026-01-01", "2027-01-01"), ("2027-01-01", "2028-01-01")
 NEW_YEAR = date(2027, 1, 1)
@@ -198,3 +199,21 @@ def test_a_lost_year_is_told_of_in_a_second_merge_too(browser, member, merge):
     merge(member(YEAR, NEXT_YEAR).organisation, kept)
     preview = merge_preview(browser, member(YEAR, NEXT_YEAR).organisation, kept)
     assert "renew by hand afterwards" in preview
+
+
+def test_a_member_asks_for_the_price_that_it_read(
+    browser, another_browser, session, make, member, silver, go
+):
+    go("2026-12-01")
+    company, form = member(YEAR).organisation, "main form[method=post]"
+    make.TierPrice(tier=silver)
+    another_browser.sign_in(make.colleague(company, "representative"))
+    asking = "members.ask_about_membership"
+    opened = filled_in(another_browser.get(asking, slug=company.slug).select_one(form))
+    price = {"band": "any", "price_ore": "20000", "vat_code": "standard", "from_on": YEAR[1]}
+    browser.fill("members.tier_prices", price, form="main form:not([action])", id=silver.id)
+    page = another_browser.send(asking, opened, slug=company.slug, expect={302, 422})
+    assert session.scalars(select(TierRequest.price_ore)).all() == []
+    assert "since you opened this page" in page.select_one("#tier-error").text
+    assert "20,000" in page.main.text
+    another_browser.send(asking, filled_in(page.select_one(form)), slug=company.slug)
