@@ -253,6 +253,8 @@ def move(
         for name in changed:
             setattr(session, name, getattr(when, name))
         session.changed_at = now
+        if "place" in changed:  # it may be the address of this company
+            session.is_office_hour = False
         require_free_both(session, participation.organisation_id)
     remove_overlapping_hours(session, actor=actor, now=now)
     record(MentorAction.MOVED, session, actor=actor, now=now)

@@ -437,3 +437,19 @@ def test_who_parts_from_one_mentor_keeps_the_times_with_another(
     browser.sign_in(team)
     browser.press("mentors.mentoring", "End", id=mentoring.id)
     assert (booked.state, other.state) == (SessionState.CANCELLED, SessionState.BOOKED)
+
+
+def test_a_time_that_was_moved_for_one_company_is_not_opened_to_others(
+    browser, make, mentor, place, founder, ola
+):
+    hour = make.MentorSession(mentor=mentor, place="Room 2", is_office_hour=True)
+    other = make.Participation(cohort=place.cohort, state=ParticipationState.ACTIVE)
+    browser.sign_in(founder)
+    browser.fill("mentors.book", {"topic": "Prices"}, id=hour.id)
+    browser.sign_in(ola)
+    visit = {"starts_at": f"{days(12):%Y-%m-%d}T19:00", "place": "At Nordlys, door code 4711"}
+    browser.fill("mentors.move", visit, id=hour.id)
+    browser.sign_in(founder)
+    browser.fill("mentors.cancel", {"reason": "We are ill."}, id=hour.id)
+    browser.sign_in(make.colleague(other.organisation))
+    assert "door code" not in browser.get("mentors.mentor", id=mentor.id).main.text
