@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import Select, func, or_, select
+from sqlalchemy import ColumnElement, Select, exists, func, or_, select
 from sqlalchemy.orm import aliased, joinedload
 from sqlalchemy.orm.interfaces import ORMOption
 
@@ -22,6 +22,7 @@ from portal.models import (
     Offer,
     OfferState,
     Outcome,
+    Participation,
     Person,
     Reminder,
 )
@@ -180,3 +181,20 @@ def any_offer(id: UUID) -> Offer:
             select(Offer).where(Offer.id == id).options(*with_application_and_cohort())
         )
     )
+
+
+def was_taken_in_late() -> ColumnElement[bool]:
+    """Return what is true of a company's last application, if a place followed its lapsed offer."""
+    place = exists().where(
+        Participation.cohort_id == Call.cohort_id,
+        Participation.organisation_id == Application.organisation_id,
+        Participation.application_id.is_(None),
+    )
+    later, its_call = aliased(Application), aliased(Call)
+    applied_again = exists().where(
+        later.organisation_id == Application.organisation_id,
+        later.submitted_at > Application.submitted_at,
+        later.call_id == its_call.id,
+        its_call.cohort_id == Call.cohort_id,
+    )
+    return (Application.state == ApplicationState.OFFER_LAPSED) & place & ~applied_again

@@ -43,6 +43,7 @@ from portal.models import (
 from portal.models.programmes.cohorts import first_day_in_cohort, has_begun
 from portal.platform import language
 from portal.platform.exchange_rates import KRONER
+from portal.programmes.queries.offers import was_taken_in_late
 from portal.programmes.queries.portfolio_scope import is_withdrawn
 from portal.programmes.rules.cohorts import LEFT, OPEN_MILESTONES
 from portal.programmes.rules.figure_times import ANSWER_WITHIN
@@ -103,14 +104,8 @@ def selection(programme: Programme, period: Period) -> ReportSection:
     first, after = period.instants
     # Whoever leaves a cohort by withdrawing the application had accepted a place all the same.
     left = (Application.state == ApplicationState.WITHDRAWN) & Application.participation.has()
-    place = exists().where(
-        Participation.cohort_id == Call.cohort_id,
-        Participation.organisation_id == Application.organisation_id,
-        Participation.application_id.is_(None),
-    )
-    taken_in = (Application.state == ApplicationState.OFFER_LAPSED) & place
     accepted = literal(ApplicationState.ACCEPTED, Application.state.type)
-    state = case((left | taken_in, accepted), else_=Application.state).label("state")
+    state = case((left | was_taken_in_late(), accepted), else_=Application.state).label("state")
     applications = db.session.execute(
         select(
             Application.id, Application.reference, Application.applicant_name,

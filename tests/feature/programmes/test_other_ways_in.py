@@ -166,3 +166,27 @@ def test_who_is_taken_in_after_its_offer_expired_has_accepted_a_place(
     browser.sign_in(team)
     browser.fill("programmes.admit", TAKEN_IN, id=call.cohort_id)
     assert counted("selection.accepted", "selection.withdrawn") == [1, 0]
+
+
+@pytest.mark.parametrize(("outcome", "accepted"), [(Outcome.OFFER, 1), (Outcome.WAITLIST, 0)])
+def test_an_expired_offer_is_not_accepted_by_what_came_of_a_later_call(
+    app, browser, session, make, at, call, company, publish, counted, team, outcome, accepted
+):
+    def wait():
+        at(days(call.offer_days + 2))
+        with app.app_context():
+            jobs.lapse_offers()
+        browser.sign_in(team)
+
+    publish(Outcome.OFFER)
+    wait()
+    second = make.Call(closed=True, contact=team, cohort=call.cohort)
+    again = make.Application(call=second, organisation=company, sent=True, state="in_review")
+    decision = approved(make, again, team, make.staff("programmes"), outcome=outcome)
+    browser.send("programmes.publish_decision", id=decision.id)
+    wait()
+    browser.fill("programmes.admit", TAKEN_IN, id=call.cohort_id)
+    if outcome is Outcome.WAITLIST:
+        id = session.scalar(select(Participation.id))
+        browser.fill("programmes.end_participation", WHY | {"waits_again": "y"}, id=id)
+    assert counted("selection.sent", "selection.accepted") == [2, accepted]
