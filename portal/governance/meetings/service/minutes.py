@@ -117,7 +117,9 @@ def stepped_out_to_name(meeting: BodyMeeting, *, now: datetime) -> Mapping[UUID,
     out = queries.people_who_stepped_out(meeting)
     if not out or of_members(meeting):
         return out
-    holders = (place.seat.person for place in places(meeting, now=now))
+    came = [row for row in attendances(meeting) if row.was_there]  # the seat may end that day
+    holders = [place.seat.person for place in places(meeting, now=now)]
+    holders += [row.seat.person for row in came]
     seated = {person.merged_into_id or person.id for person in holders}
     return {id: [each for each in people if each.id in seated] for id, people in out.items()}
 

@@ -381,3 +381,17 @@ def test_minutes_do_not_name_an_incoming_member_as_stepped_out(browser, loan, pe
     browser.sign_in(liv)
     page = browser.get("governance.minutes", id=loan.meeting_id).main
     assert not any(words in page.text for words in ("Liv Moe", *SECRETS))
+
+
+def test_who_stepped_out_is_named_though_the_seat_was_handed_on_from_that_day(
+    browser, session, make, loan, per
+):
+    browser.fill("governance.step_out", {"person_id": str(per.id)}, id=loan.id)
+    [seat] = (each for each in seats(session, loan.meeting) if each.person is per)
+    browser.sign_in(make.staff("membership"))
+    successor = {"email": make.Person().email, "starts_on": str(days(-1).date())}
+    browser.fill("governance.hand_on_seat", successor, id=seat.id)
+    browser.press("governance.meeting", "Send the minutes", id=loan.meeting_id)
+    page = browser.get("governance.minutes", id=loan.meeting_id).main
+    assert "Per Dahl" in page.text
+    assert "Stepped out: Per Dahl" in page.text
