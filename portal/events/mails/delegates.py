@@ -28,6 +28,7 @@ STAYED_BEHIND = N_(
     "The registration is from before your organisations were merged, and only the event team can"
     " change it. Tell %(contact)s who comes instead, or that nobody does."
 )
+HELD_UNTIL = N_("A place is held for you until %(until)s.")
 #: What somebody wrote, as it is.
 SAID = "%(said)s"
 
@@ -237,7 +238,8 @@ def vacancy_letter(delegate: Delegate, person: Person) -> Letter:
                     " or decline it.")  # fmt: skip
     words = LetterTemplate(N_("Who comes to “%(event)s” instead?"), (opening, advice))
     if delegate.organisation and delegate.organisation.merged_into_id:  # they cannot open it
-        words = replace(words, paragraphs=(opening, STAYED_BEHIND))
+        held = [HELD_UNTIL] if delegate.state is DelegateState.OFFERED else []
+        words = replace(words, paragraphs=(opening, *held, STAYED_BEHIND))
         letter = to_representative(delegate, person, words, contact=name_contact(delegate.event))
         return replace(letter, button=(OPEN_EVENT, mail.link(f"/events/{delegate.event.slug}")))
     return to_representative(delegate, person, words)

@@ -90,3 +90,19 @@ def test_the_team_fills_a_vacant_place_that_stayed_behind_in_a_merge(app, browse
     browser.sign_in(make.staff("events"))
     browser.fill("events.substitute", {"name": "Ola", "email": "ola@example.org"}, id=place.id)
     assert place.name == "Ola"
+
+
+def test_a_vacant_offer_that_stayed_behind_says_when_it_ends(app, browser, session, make):
+    ticket = make.ticket(make.Event(max_per_organisation=1), 9)
+    kept, merged = make.Organisation(), make.Organisation()
+    boss, kari = make.colleague(kept), make.colleague(merged, "member")
+    role = make.Affiliation(person=kari, organisation=kept, role="member")
+    make.delegate(ticket, organisation=kept)
+    place = make.delegate(ticket, "offered", organisation=merged, person=kari, email=kari.email)
+    merge_organisations(app, session, make, kept, merged)
+    browser.sign_in(boss)
+    browser.fill("members.end_affiliation", slug=kept.slug, id=role.id)
+    letters = select(OutgoingMail.text).filter_by(recipient=boss.email)
+    text = session.scalars(letters.where(OutgoingMail.subject.contains("instead?"))).one()
+    assert place.organisation is merged
+    assert "A place is held for you until" in " ".join(text.split())
