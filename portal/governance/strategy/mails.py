@@ -52,7 +52,7 @@ def reminder_letter(response: ConsultationResponse, reader: Person) -> Letter:
         paragraphs=(
             draft if response.saved_at else silent,
             whose_voice(response),
-            N_("You can answer until %(day)s. We do not remind you again."),
+            N_("You can answer until %(day)s. We remind you again only if that day moves."),
         ),
     )
 

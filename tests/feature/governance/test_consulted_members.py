@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.core import clock
-from portal.models import Consultation
+from portal.models import Consultation, OutgoingMail
 from tests.factories.members import today
 from tests.feature.governance.test_consultations import letters, work
 
@@ -58,3 +58,5 @@ def test_a_last_day_that_moves_far_is_reminded_of_again(
     work_on(last - 2)
     work_on(last - 1)
     assert sum(subject.startswith("Until ") for subject in letters(session)) == reminders
+    texts = session.scalars(select(OutgoingMail.text).where(OutgoingMail.subject.like("Until %")))
+    assert all("only if that day moves" in " ".join(text.split()) for text in texts)
