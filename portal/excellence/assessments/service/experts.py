@@ -139,7 +139,8 @@ def answer(
     lock(question)
     require_version(question, version, theirs={"answer": question.answer})
     is_new = question.answer != text
-    question.answer, question.answered_at, question.answered_by_id = text, now, actor.id
+    if is_new:
+        question.answer, question.answered_at, question.answered_by_id = text, now, actor.id
     audit.record(AssessmentAction.QUESTION_ANSWERED, assessment, actor=actor, now=now)
     if is_new and rules.gets_answers(question.expert, now=now):
         mail.queue(mails.answer_letter(question))

@@ -254,3 +254,15 @@ def test_an_answer_after_their_access_ended_is_in_no_letter_and_no_copy(
     assert "No letter is sent" in browser.get("assessments.assessment", id=frozen.id).text
     copied = in_copy(app, expert.person, "expert_questions")
     assert {row["answer"] for row in copied} == {"All of them.", None}
+
+
+def test_an_answer_that_is_saved_unchanged_after_the_visit_stays_in_the_copy(
+    app, at, browser, make, expert, frozen
+):
+    question, staff = make.ExpertQuestion(expert=expert), make.staff("membership")
+    for now in (days(0), frozen.visit_ends_at):
+        at(now)
+        browser.sign_in(staff, now=now)
+        browser.fill("assessments.answer", {"answer": "All of them."}, id=question.id)
+    [row] = in_copy(app, expert.person, "expert_questions")
+    assert row["answer"] == "All of them."
