@@ -44,6 +44,7 @@ from portal.web.forms.choices import as_optional_id, keep_choice
 from portal.web.forms.fields import (
     SIGNED_NUMBER,
     DayField,
+    DisplayValue,
     FormKey,
     MarkedText,
     MaxLength,
@@ -325,6 +326,16 @@ class ReadingDayForm(Form):
     read_on = DayField(_("On which day"), validators=[InputRequired(_("Choose the day."))])
 
 
+class DraftSeen(DisplayValue, HiddenField):  # type: ignore[misc]  # WTForms has no type hints
+    """The fingerprint of the draft as it was when the form was opened."""
+
+    current = ""
+
+    def display_value(self) -> str:
+        """Keep what was sent, until the form says that the draft has changed."""
+        return self.current if self.errors or not self.data else str(self.data)
+
+
 class AdoptForm(Form):
     """Which resolution adopted a version."""
 
@@ -336,7 +347,7 @@ class AdoptForm(Form):
         coerce=as_optional_id,
         validators=[InputRequired(_("Choose the resolution that adopted it."))],
     )
-    seen = HiddenField()
+    seen = DraftSeen()
 
     offered: dict[UUID, Resolution]
 
@@ -344,7 +355,7 @@ class AdoptForm(Form):
     def about(cls, strategy: Strategy) -> Self:
         """Offer what can have adopted it."""
         form = cls()
-        form.seen.render_kw = {"value": rules.draft_fingerprint(strategy)}
+        form.seen.current = rules.draft_fingerprint(strategy)
         resolutions = queries.resolutions(strategy, actor=current_actor())
         form.offered = {each.id: each for each in resolutions}
         form.resolution_id.choices = [SelectChoice("", _("Choose a resolution"))] + [
@@ -363,14 +374,14 @@ class AdoptFirstForm(Form):
 
     body_id = SelectField(_("Who adopted it"), coerce=as_optional_id)
     decided_on = DayField(_("On which day"), validators=[InputRequired(_("Choose the day."))])
-    seen = HiddenField()
+    seen = DraftSeen()
     offered: dict[UUID, Body]
 
     @classmethod
     def about(cls, strategy: Strategy) -> Self:
         """Offer the bodies that adopt strategies."""
         form = cls()
-        form.seen.render_kw = {"value": rules.draft_fingerprint(strategy)}
+        form.seen.current = rules.draft_fingerprint(strategy)
         form.offered = {each.id: each for each in queries.deciding_bodies()}
         form.body_id.choices = [
             SelectChoice(each.id, localized_text(each, "name")) for each in form.offered.values()
