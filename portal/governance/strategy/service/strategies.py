@@ -10,7 +10,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import InstrumentedAttribute
 from uuid_utils.compat import uuid7
 
-from portal.core.errors import Mistake, Refused
+from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.queries.seats import has_left
@@ -398,7 +398,7 @@ def share(strategy: Strategy, *, public: bool, actor: Actor, now: datetime) -> N
         audit.record(StrategyAuditAction.SHARED, strategy, actor=actor, now=now)
 
 
-def may_update(actor: Actor, action: StrategyAction) -> bool:
+def may_update(action: StrategyAction, *, actor: Actor) -> bool:
     """Tell whether somebody updates an action, in its latest version too: they share figures."""
     return policy.updates(actor, action) and policy.updates(actor, queries.latest_copy(action))
 
@@ -414,6 +414,8 @@ def update_action(
     now: datetime,
 ) -> None:
     """Write down how far an action was on a day; earlier readings stay."""
+    if not may_update(action, actor=actor):
+        raise NotAllowed
     if is_repeat(key, value, read_on, note, now=now):
         return
     reading = StrategyReading(

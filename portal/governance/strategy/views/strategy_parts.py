@@ -4,7 +4,6 @@ from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
-from portal.core.errors import NotAllowed
 from portal.governance.blueprint import bp
 from portal.governance.strategy import policy, rules
 from portal.governance.strategy.forms.strategies import (
@@ -84,7 +83,7 @@ def strategy_action(action: StrategyAction) -> ResponseReturnValue:
         readings=queries.readings(action, request.args.get("mark")),
         thoughts=queries.thoughts_in(action, actor=actor),
         progress=rules.progress,
-        updates=actor is not None and service.may_update(actor, action),
+        updates=actor is not None and service.may_update(action, actor=actor),
         removes=actor is not None and policy.removes_readings(actor, action),
         writes=actor is not None and policy.office(actor),
         editable=rules.why_frozen(action.aim.strategy) is None,
@@ -119,8 +118,6 @@ def remove_strategy_action(action: StrategyAction) -> ResponseReturnValue:
 @allows(policy.updates, on=queries.action, form=UpdateForm)
 def update_strategy_action(action: StrategyAction, form: UpdateForm) -> ResponseReturnValue:
     """Say how far an action is today."""
-    if not service.may_update(current_actor(), action):
-        raise NotAllowed
     if not form.accepted:
         latest = queries.latest_readings([action], action.aim.strategy).get(action.history_id)
         return form.page("governance/strategy/update.html", action=action, latest=latest)
