@@ -139,6 +139,11 @@ def booked_by_company(organisation_id: UUID, *, now: datetime) -> Sequence[Mento
     return booked_ahead(MentorSession.participation_id.in_(places), now=now)
 
 
+def booked_with_mentor(mentor: Mentor, *, now: datetime) -> Sequence[MentorSession]:
+    """Return what is booked with a mentor, however many free hours come before it."""
+    return booked_ahead(MentorSession.mentor_id == mentor.id, now=now)
+
+
 def booked_ahead(which: ColumnElement[bool], *, now: datetime) -> Sequence[MentorSession]:
     """Return the booked times to come that meet a condition."""
     is_booked = MentorSession.state == SessionState.BOOKED

@@ -84,7 +84,7 @@ def week(mentor: Mentor) -> ResponseReturnValue:
         "programmes/mentors/week.html",
         mentor=mentor,
         waiting=session_queries.sessions_to_report(mentor, now=now),
-        booked=[session for session in coming if session.participation],
+        booked=session_queries.booked_with_mentor(mentor, now=now),
         free=[session for session in coming if not session.participation],
         agreed=session_queries.last_agreed(mentor, now=now),
         companies=companies,

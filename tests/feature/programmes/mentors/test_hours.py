@@ -453,3 +453,16 @@ def test_a_time_that_was_moved_for_one_company_is_not_opened_to_others(
     browser.fill("mentors.cancel", {"reason": "We are ill."}, id=hour.id)
     browser.sign_in(make.colleague(other.organisation))
     assert "door code" not in browser.get("mentors.mentor", id=mentor.id).main.text
+
+
+def test_a_mentor_sees_a_booking_behind_many_free_hours(browser, make, mentor, place, founder, ola):
+    late = make.MentorSession(mentor=mentor, starts_at=days(85))
+    browser.sign_in(founder)
+    browser.fill("mentors.book", {"topic": "Prices abroad"}, id=late.id)
+    browser.sign_in(ola)
+    weekly = {"first": "09:00", "last": "14:00", "minutes": "30", "until": str(days(80).date())}
+    for day in (days(10), days(11)):
+        browser.fill("mentors.open_hours", weekly | {"day": str(day.date())}, id=mentor.id)
+    page = browser.get("mentors.week")
+    assert page.select_one(".lead").text.startswith("Next: Nordlys Graphics")
+    assert "Prices abroad" in page.text
