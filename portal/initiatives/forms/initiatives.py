@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from typing import Any, Self
 
+from flask import request
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, Field, HiddenField, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
@@ -203,18 +204,21 @@ class StoriesForm(Form):
         _("Events"), coerce=as_id, widget=ListWidget(prefix_label=False),
         option_widget=CheckboxInput(),
     )  # fmt: skip
+    more = False
 
     @classmethod
     def about(cls, initiative: Initiative) -> Self:
-        """Offer the newest, with those ticked that stand there, however old."""
+        """Offer the newest or all, with those ticked that stand there, however old."""
         form, actor, now = cls(), current_actor(), request_time()
         own_articles = queries.newest_articles(initiative, actor=actor, now=now, most=None)
         own_events = queries.latest_events(initiative, actor=actor, most=None)
-        news = db.session.execute(queries.articles(actor=actor, now=now).limit(queries.TO_CHOOSE))
-        events = db.session.execute(queries.events(actor=actor).limit(queries.TO_CHOOSE))
-        form.articles.choices = story_choices(own_articles, news.all(), lambda row: row.title)
+        most = queries.ALL_TO_CHOOSE if request.args.get("show") == "all" else queries.TO_CHOOSE
+        news = db.session.execute(queries.articles(actor=actor, now=now).limit(most + 1)).all()
+        events = db.session.execute(queries.events(actor=actor).limit(most + 1)).all()
+        form.more = max(len(news), len(events)) > most
+        form.articles.choices = story_choices(own_articles, news[:most], lambda row: row.title)
         form.events.choices = story_choices(
-            own_events, events.all(), lambda row: language.localized_text(row, "title")
+            own_events, events[:most], lambda row: language.localized_text(row, "title")
         )
         if not form.is_submitted():
             form.articles.data = [row.id for row in own_articles]

@@ -32,7 +32,7 @@ from portal.models.members.membership import shown_to_all
 from portal.platform.language import by_name
 from portal.platform.moments import moments
 
-MOST_SHOWN, TO_CHOOSE = 5, 30
+MOST_SHOWN, TO_CHOOSE, ALL_TO_CHOOSE = 5, 30, 5_000
 IS_LIVE = and_(
     ArticleRevision.article_id == Article.id, ArticleRevision.number == Article.live_number
 )

@@ -470,3 +470,19 @@ def test_an_event_stays_with_one_initiative_when_another_chooses_it(browser, ses
     browser.fill("initiatives.stories", {"events": str(event.id)}, slug=lead.initiative.slug)
     chosen_by = session.scalars(select(initiative_event.c.initiative_id))
     assert set(chosen_by) == {lead.initiative.id, other.id}
+
+
+@pytest.mark.parametrize("kind", ["articles", "events"])
+def test_a_story_behind_thirty_later_ones_can_be_chosen(browser, make, lead, kind):
+    first, *_later = (
+        make.Event(starts_at=days(n), ends_at=days(n + 1)) if kind == "events" else make.story()
+        for n in range(1, 32)
+    )
+    browser.sign_in(lead.person)
+    slug, box = lead.initiative.slug, f"[value='{first.id}']"
+    page = browser.get("initiatives.stories", slug=slug)
+    if link := page.find("a", string="Show all"):
+        page = browser.open("GET", link["href"], expect=200)
+    assert page.select(box)
+    browser.fill("initiatives.stories", {kind: str(first.id)}, slug=slug, show="all")
+    assert browser.get("initiatives.stories", slug=slug).select(f"{box}[checked]")
