@@ -162,11 +162,14 @@ def select_affiliated(organisation_id: UUID | Mapped[UUID], *, now: datetime) ->
 
 
 def still_belongs(
-    person_id: SQLColumnExpression[UUID | None], organisation_id: SQLColumnExpression[UUID | None]
+    person_id: SQLColumnExpression[UUID | None],
+    organisation_id: SQLColumnExpression[UUID | None],
+    *which: ColumnElement[bool],
 ) -> ColumnElement[bool]:
-    """Return what is true of a row whose person has a role in its organisation, not ended."""
+    """Return what is true of a row whose person has such a role in its organisation, not ended."""
     return exists().where(
         Affiliation.person_id == person_id,
         Affiliation.organisation_id == organisation_id,
         Affiliation.ends_at.is_(None),
+        *which,
     )

@@ -1,5 +1,7 @@
 """What the members' room keeps of people in organisations."""
 
+from sqlalchemy import case
+
 from portal.core.wording import N_
 from portal.members.privacy.personal_data.reasons import ACCOUNTABLE, AGREEMENT, OF_ORGANISATION
 from portal.members.privacy.queries.namesakes import mentioned_in_contact_note
@@ -19,8 +21,16 @@ from portal.models import (
     StaffGrant,
     Succession,
 )
+from portal.platform.organisations import BINDING, still_belongs
 from portal.platform.personal_data import DataCategory, Erasure, by_address, by_person, mentioned_in
 
+APPLICANT_BINDS = still_belongs(
+    MembershipApplication.applicant_id,
+    MembershipApplication.organisation_id,
+    Affiliation.role.in_(BINDING),
+)
+#: What somebody sent stays as it was; colleagues go on writing in a draft.
+SHOWS_ANSWERS = MembershipApplication.submitted_at.is_not(None) | APPLICANT_BINDS
 ORGANISATIONS = (
     DataCategory(
         key="affiliations",
@@ -131,10 +141,15 @@ ORGANISATIONS = (
         keys=(MembershipApplication.applicant_id,),
         belongs_to=by_person(MembershipApplication.applicant_id),
         exported=(
-            MembershipApplication.reference, MembershipApplication.state,
-            Organisation.display_name.label("organisation"), MembershipApplication.answers,
-            MembershipApplication.billing_email, MembershipApplication.invoice_reference,
-            MembershipApplication.submitted_at, MembershipApplication.decided_at,
+            MembershipApplication.reference,
+            case((APPLICANT_BINDS, MembershipApplication.state)).label("state"),
+            Organisation.display_name.label("organisation"),
+            *(case((SHOWS_ANSWERS, column)).label(column.key) for column in (
+                MembershipApplication.answers, MembershipApplication.billing_email,
+                MembershipApplication.invoice_reference,
+            )),
+            MembershipApplication.submitted_at,
+            case((APPLICANT_BINDS, MembershipApplication.decided_at)).label("decided_at"),
         ),
         joined=lambda rows: rows.join(
             Organisation, Organisation.id == MembershipApplication.organisation_id

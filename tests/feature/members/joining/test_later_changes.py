@@ -5,8 +5,17 @@ from datetime import date
 import pytest
 from sqlalchemy import select, update
 
-from portal.models import JoiningState, OutgoingMail, Page, SizeClass, TierPrice, VatCode
+from portal.models import (
+    Affiliation,
+    JoiningState,
+    OutgoingMail,
+    Page,
+    SizeClass,
+    TierPrice,
+    VatCode,
+)
 from tests.support.browser import filled_in
+from tests.support.own_data import in_copy
 
 
 @pytest.fixture(autouse=True)
@@ -101,3 +110,34 @@ def test_an_applicant_is_asked_only_while_they_can_open_the_application(
     browser.fill("members.ask_joining", {question["name"]: "How many?"}, id=submission.id)
     to_them = select(OutgoingMail).filter_by(person_id=applicant.id)
     assert len(session.scalars(to_them).all()) == letters
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("sent", [True, False])
+@pytest.mark.parametrize("leaves", [True, False])
+def test_a_copy_follows_an_application_only_while_its_applicant_binds_the_company(
+    app, browser, session, make, sent, leaves
+):
+    firm = make.Organisation()
+    boss, anna = make.colleague(firm, "administrator"), make.colleague(firm, "representative")
+    row = make.MembershipApplication(organisation=firm, applicant=anna, sent=sent)
+    role = session.scalar(select(Affiliation).filter_by(person_id=anna.id))
+    session.commit()
+    assert in_copy(app, anna, "membership_applications")[0]["state"] == row.state
+    browser.sign_in(boss)
+    if leaves:
+        browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)
+    else:
+        browser.fill("members.change_role", {"role": "member"}, slug=firm.slug, id=role.id)
+    if sent:
+        browser.sign_in(make.staff("membership"))
+        browser.fill("members.decline_joining", {"reason": "No."}, id=row.id)
+    else:
+        later = {"why": "later", "invoice_reference": "later", "billing_email": "later@example.org"}
+        browser.fill("members.edit_joining", later, id=row.id)
+    browser.sign_in(anna)
+    browser.get("members.joining", id=row.id, expect=404)
+    [copied] = in_copy(app, anna, "membership_applications")
+    assert "later" not in str(copied)
+    assert (copied["state"], copied["decided_at"]) == (None, None)
+    assert copied["answers"] == ({"why": "We make robots."} if sent else None)
