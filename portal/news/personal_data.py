@@ -1,10 +1,11 @@
 """What this room keeps about people."""
 
-from sqlalchemy import ColumnElement, or_
+from sqlalchemy import ColumnElement, case, or_
 
 from portal.core import clock
 from portal.core.wording import N_
 from portal.models import Article, ArticleRevision, NewsFeed
+from portal.platform.organisations import still_belongs
 from portal.platform.personal_data import (
     DataCategory,
     DataSubject,
@@ -17,6 +18,10 @@ from portal.platform.personal_data import (
 PUBLISHED = N_(
     "What was published, and who wrote it, is part of the public record of the cluster"
     " (personopplysningsloven § 3, freedom of expression)."
+)
+#: Who has left a company does not follow what they proposed for it. The slug tells its last title.
+STILL_THEIRS = Article.proposed_for_id.is_(None) | still_belongs(
+    Article.author_id, Article.proposed_for_id
 )
 
 
@@ -39,8 +44,10 @@ HOLDINGS = (
         keys=(Article.author_id,),
         belongs_to=by_person(Article.author_id),
         exported=(
-            Article.slug, Article.state, Article.byline, Article.published_at,
-            Article.created_at, Article.answer,
+            case((STILL_THEIRS, Article.slug)).label("slug"),
+            case((STILL_THEIRS, Article.state)).label("state"), Article.byline,
+            case((STILL_THEIRS, Article.published_at)).label("published_at"), Article.created_at,
+            case((STILL_THEIRS, Article.answer)).label("answer"),
         ),
         on_erasure=Erasure.KEPT,
         reason=PUBLISHED,

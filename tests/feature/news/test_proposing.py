@@ -6,6 +6,7 @@ from sqlalchemy import select, update
 from portal.models import Affiliation, Article, OutgoingMail, PersonState
 from tests.factories.base import days
 from tests.factories.members import LONG_AGO
+from tests.support.own_data import in_copy
 
 WORDS = {
     "title": "We won a prize",
@@ -293,3 +294,26 @@ def test_the_address_does_not_tell_a_title_that_was_corrected(ours, session):
         assert article.slug == "we-sign-with-a-customer"
     ours.send("news.withdraw", id=article.id)
     assert "was withdrawn" in ours.get("news.edit_proposal", id=article.id, expect=409).text
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("leaves", [True, False])
+def test_a_copy_has_the_answer_only_while_the_proposer_belongs(
+    app, browser, session, make, member, leaves
+):
+    anna = make.colleague(member, "member")
+    browser.sign_in(anna)
+    browser.fill("news.propose", WORDS)
+    id = session.scalars(select(Article.id)).one()
+    role = session.scalar(select(Affiliation).filter_by(person_id=anna.id))
+    browser.sign_in(make.colleague(member, "administrator"))
+    if leaves:
+        browser.fill("members.end_affiliation", slug=member.slug, id=role.id)
+    browser.fill("news.edit_proposal", {"title": "We are sold"}, id=id)
+    browser.sign_in(make.staff("editor"))
+    browser.fill("news.decline", {"reason": "Sign first."}, id=id)
+    browser.sign_in(anna)
+    browser.get("news.proposal", id=id, expect=404 if leaves else 200)
+    [row] = in_copy(app, anna, "articles")
+    told = (None, None, None) if leaves else ("we-are-sold", "declined", "Sign first.")
+    assert (row["slug"], row["state"], row["answer"]) == told
