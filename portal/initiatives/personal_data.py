@@ -1,13 +1,17 @@
 """What this room keeps about people."""
 
+from sqlalchemy import case
+
 from portal.core.wording import N_
 from portal.models import CatalogueItem, HelpMessage, HelpRequest, Initiative, InitiativePerson
+from portal.platform.organisations import still_belongs
 from portal.platform.personal_data import DataCategory, Erasure, by_person, register
 
 SUPPORT = N_(
     "A request for help is the organisation’s, and the proof of how support was given. Such proof"
     " is kept for ten years (Regulation (EU) 2023/2831, article 6)."
 )
+STILL_THEIRS = still_belongs(HelpRequest.asked_by_id, HelpRequest.organisation_id)
 
 HOLDINGS = (
     DataCategory(
@@ -31,8 +35,8 @@ HOLDINGS = (
         keys=(HelpRequest.asked_by_id,),
         belongs_to=by_person(HelpRequest.asked_by_id),
         exported=(
-            CatalogueItem.name_en, CatalogueItem.name_nb, HelpRequest.wish, HelpRequest.state,
-            HelpRequest.created_at,
+            CatalogueItem.name_en, CatalogueItem.name_nb, HelpRequest.wish,
+            case((STILL_THEIRS, HelpRequest.state)).label("state"), HelpRequest.created_at,
         ),
         joined=lambda rows: rows.join(CatalogueItem, CatalogueItem.id == HelpRequest.item_id),
         on_erasure=Erasure.KEPT,

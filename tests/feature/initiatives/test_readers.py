@@ -1,9 +1,11 @@
 """Working in an initiative opens that one alone, and only while it lasts."""
 
 import pytest
+from sqlalchemy import select
 
-from portal.models import InitiativeRole, InitiativeState
+from portal.models import Affiliation, InitiativeRole, InitiativeState
 from tests.factories.base import days
+from tests.support.own_data import in_copy
 
 
 def test_who_left_an_initiative_reads_its_requests_no_more(browser, make, item, expert):
@@ -37,3 +39,21 @@ def test_the_public_finds_an_offer_only_while_its_initiative_runs(browser, item,
     browser.get("initiatives.item", id=item.id)
     item.initiative.state = state
     browser.get("initiatives.item", id=item.id, expect=404)
+
+
+@pytest.mark.both_databases
+def test_a_copy_does_not_tell_who_left_what_became_of_a_request(app, browser, session, make):
+    firm, expert = make.Organisation(), make.InitiativePerson()
+    anna = make.colleague(firm, "member")
+    asked = make.HelpRequest(item__initiative=expert.initiative, organisation=firm, asked_by=anna)
+    role = session.scalar(select(Affiliation).filter_by(person_id=anna.id))
+    session.commit()
+    assert in_copy(app, anna, "help_requests")[0]["state"] == asked.state
+    browser.sign_in(make.colleague(firm, "administrator"))
+    browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)
+    browser.sign_in(expert.person)
+    browser.fill("initiatives.answer", {"answer": "no", "text": "No time."}, id=asked.id)
+    browser.sign_in(anna)
+    browser.get("initiatives.help_request", id=asked.id, expect=404)
+    [row] = in_copy(app, anna, "help_requests")
+    assert (row["wish"], row["state"]) == (asked.wish, None)
