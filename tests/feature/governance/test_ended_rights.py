@@ -122,3 +122,18 @@ def test_a_copy_has_no_note_of_others_on_what_a_body_keeps_to_itself(
     office.send("governance.reopen_follow_up", id=made.id)
     office.fill("governance.resolution", {"note": "Two millions."}, id=made.id)
     assert [row["note"] for row in in_copy(app, seat.person, "follow_ups")] == [later]
+
+
+def test_the_file_does_not_tell_who_left_a_board_who_sees_to_its_resolution(browser, office, make):
+    meeting = make.BodyMeeting(starts_at=days(-1), called_at=days(-20), state="minuted")
+    seat = make.MeetingAttendance(meeting=meeting).seat
+    make.BodySeat(person=seat.person)
+    item = make.AgendaItem(meeting=meeting)
+    made = make.Resolution(body=meeting.body, item_id=item.id, audience="body")
+    office.send("governance.end_seat", id=seat.id)
+    owner = make.BodySeat(body=meeting.body, person__name="Siri Successor").person
+    office.fill("governance.entrust_resolution", {"owner_id": str(owner.id)}, id=made.id)
+    browser.sign_in(seat.person)
+    assert owner.name not in browser.get("governance.resolution", id=made.id).text
+    assert owner.name in office.get("governance.export_resolutions").text
+    assert owner.name not in browser.get("governance.export_resolutions").text

@@ -6,7 +6,7 @@ from datetime import date
 from uuid import UUID
 
 from sqlalchemy import Row, Select, func, or_, select, union
-from sqlalchemy.orm import joinedload, selectinload
+from sqlalchemy.orm import contains_eager, joinedload, selectinload
 
 from portal.core.errors import present
 from portal.extensions import db
@@ -118,7 +118,7 @@ def rows_for_file(
         .add_columns(FollowUp, Person.name)
         .outerjoin(FollowUp, FollowUp.resolution_id == Resolution.id)
         .outerjoin(Person, Person.id == FollowUp.owner_id)
-        .options(joinedload(Resolution.body), WITH_LATER)
+        .options(joinedload(Resolution.body), contains_eager(Resolution.follow_up), WITH_LATER)
         .order_by(Resolution.decided_on.desc(), Resolution.id.desc())
     )
     return fetch_for_file(rows, most=MOST_IN_FILE)

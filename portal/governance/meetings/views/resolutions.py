@@ -53,7 +53,8 @@ def export_resolutions() -> ResponseReturnValue:
         _("Who sees to it"), _("To be done by"), _("Stands"), _("Replaced by"),
     ]  # fmt: skip
     lines = [
-        cells(row[0], row[1], name=row[2], is_public=not policy.is_inside(actor)) for row in rows
+        cells(row[0], row[1], name=row[2], is_public=not policy.reads_follow_up(actor, row[0]))
+        for row in rows
     ]
     return exports.download(request.args.get("kind", "csv"), "resolutions", [headings, *lines])
 
