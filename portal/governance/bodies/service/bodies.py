@@ -49,6 +49,10 @@ OTHER_READERS = Sentence(
     N_("It has meetings or votes already, and the assembly has other readers than the other kinds."
        " Make a new one instead.")
 )  # fmt: skip
+COUNT_FIRST = N_(
+    "A proposal in writing is open, and only the answers of those who accept the rules would count."
+    " Tick this once it is counted or taken back."
+)
 ONE_ASSEMBLY = N_("There is a members’ assembly already: %(name)s.")
 
 
@@ -110,6 +114,13 @@ def require_same_readers(body: Body, kind: BodyKind) -> None:
         raise Mistake("kind", OTHER_READERS)
 
 
+def require_no_open_proposal(body: Body) -> None:
+    """Refuse to ask for the rules on competition while that would take votes from a proposal."""
+    proposals = select(WrittenProcedure.id).filter_by(body_id=body.id, state=WrittenState.OPEN)
+    if db.session.scalar(proposals.limit(1)):
+        raise Mistake("rivals", Sentence(COUNT_FIRST))
+
+
 def edit_body(
     body: Body,
     terms: BodyTerms,
@@ -133,11 +144,13 @@ def edit_body(
     occupied = len([seat for seat in seats if seat.starts_at <= now and rules.takes_room(seat)])
     if terms.size is not None and terms.size < occupied:
         raise Mistake("size", Sentence(TAKEN, {"number": occupied}))
+    became_rivals = terms.rivals and not body.rivals
+    if became_rivals:
+        require_no_open_proposal(body)
     if terms.quorum_percent != body.quorum_percent:
         keep_former_quorum(body, now=now)
     if corrects_quorum:
         forget_former_quorum(body)
-    became_rivals = terms.rivals and not body.rivals
     for name, value in asdict(terms).items():
         setattr(body, name, value)
     if became_rivals:

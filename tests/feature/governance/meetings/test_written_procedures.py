@@ -490,3 +490,10 @@ def test_its_paper_is_for_the_board_but_for_who_stepped_out(browser, session, ma
         browser.open("GET", link, expect=404)
     browser.sign_out()
     browser.open("GET", link, expect=404)
+
+
+def test_the_rules_on_competition_wait_until_it_is_counted(browser, make, asked, board):
+    browser.sign_in(make.staff("membership"))
+    page = browser.fill("governance.edit_body", {"rivals": "y"}, slug=board.slug, expect=422)
+    assert "once it is counted" in page.select_one("#rivals-error").text
+    assert not board.rivals
