@@ -1,9 +1,15 @@
 """What the statutes say of membership, as this cluster keeps it."""
 
+from datetime import datetime
+
 from sqlalchemy import select
 
 from portal.extensions import db
 from portal.models import (
+    Body,
+    BodyKind,
+    BodyMeeting,
+    BodyMeetingState,
     JoiningTerms,
     MembershipTerms,
     MembershipTier,
@@ -33,3 +39,13 @@ def default_terms() -> MembershipTerms:
         votes_counted=VotesCounted.ONE_EACH,
         outside_deputies=False,
     )
+
+
+def assembly_without_minutes(*, now: datetime) -> str | None:
+    """Return the title of a members' meeting that has begun and is still counted by these terms."""
+    titles = select(BodyMeeting.title).where(
+        BodyMeeting.body_id.in_(select(Body.id).where(Body.kind == BodyKind.ASSEMBLY)),
+        BodyMeeting.state.in_((BodyMeetingState.CALLED, BodyMeetingState.HELD)),
+        BodyMeeting.starts_at <= now,
+    )
+    return db.session.scalar(titles.order_by(BodyMeeting.starts_at.desc()).limit(1))

@@ -14,6 +14,7 @@ from portal.members.memberships.forms.memberships import (
     SuspendForm,
     TierForm,
 )
+from portal.members.memberships.queries import terms as terms_queries
 from portal.members.memberships.queries import tiers as tiers_queries
 from portal.members.memberships.service import immediate_changes, memberships
 from portal.members.memberships.service import tiers as tiers_service
@@ -41,7 +42,8 @@ def edit_tier(tier: MembershipTier, form: TierForm) -> ResponseReturnValue:
     if form.accepted:
         save_tier(form, tier)
         return redirect(url_for(".tiers"))
-    return form.page("members/tier.html", tier=tier)
+    assembly = terms_queries.assembly_without_minutes(now=request_time())
+    return form.page("members/tier.html", tier=tier, assembly=assembly)
 
 
 def save_tier(form: TierForm, tier: MembershipTier | None) -> None:

@@ -29,7 +29,8 @@ from portal.web.forms.form import Form
 def membership_terms(form: TermsForm) -> ResponseReturnValue:
     """Say what the statutes say of membership."""
     if not form.accepted:
-        return form.page("members/memberships/terms.html")
+        assembly = terms_queries.assembly_without_minutes(now=request_time())
+        return form.page("members/memberships/terms.html", assembly=assembly)
     terms_service.save_terms(form.terms(), actor=current_actor(), now=request_time())
     flash(_("Saved. It holds from now on, for every membership."))
     return redirect(url_for(".membership_terms"))

@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import BodyMeetingState, FollowUp, Resolution
+from tests.factories.base import days
 from tests.factories.members import today
 
 
@@ -61,3 +62,19 @@ def test_minutes_of_a_meeting_before_the_rules_on_competition_count_all_who_came
     assert past_meeting.state is BodyMeetingState.MINUTED
     assert (past_meeting.approved_votes_there, past_meeting.approved_votes_in_all) == (3, 3)
     assert "sits here any more" not in browser.get("governance.minutes", id=past_meeting.id).text
+
+
+@pytest.mark.both_databases
+def test_who_changes_votes_is_warned_until_the_assembly_has_minutes(office, make):
+    meeting = make.BodyMeeting(body=make.Body(kind="assembly"), starts_at=days(-1), state="held")
+    make.AgendaItem(meeting=meeting, minutes_text="All agreed.")
+    make.MemberAttendance(meeting=meeting, organisation=make.voting_member(), presence="present")
+    tier = make.MembershipTier()
+
+    def warnings():
+        pages = office.get("members.membership_terms"), office.get("members.edit_tier", id=tier.id)
+        return ["send the minutes first" in page.main.text for page in pages]
+
+    assert warnings() == [True, True]
+    office.press("governance.meeting", "Send the minutes", id=meeting.id)
+    assert warnings() == [False, False]
