@@ -82,6 +82,10 @@ class BodyForm(Form):
     )
     joining = SelectField(
         _("How do people get a seat?"),
+        description=_(
+            "Whoever has a seat reads the papers and minutes, also of earlier meetings. Where it is"
+            " open, anybody at a member can take one without asking."
+        ),
         choices=choices(BodyJoining),
         coerce=WordField(BodyJoining),
         default=BodyJoining.APPOINTED,

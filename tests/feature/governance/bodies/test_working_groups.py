@@ -175,3 +175,8 @@ def test_the_search_and_its_page_say_that_a_group_is_dissolved(office, make):
     assert found.text.strip() == "Lanterns (Dissolved)"
     page = office.get("governance.body", slug="export")
     assert ("Its seats ended" in page.text, page.select("a[href$=appoint]")) == (True, [])
+
+
+def test_who_opens_a_group_reads_that_its_earlier_papers_open_too(office, make):
+    page = office.get("governance.edit_body", slug=make.Body(**GROUP).slug)
+    assert "also of earlier meetings" in page.main.text
