@@ -291,9 +291,9 @@ def note_registered(notice: AidNotice, form: RegisteredForm) -> ResponseReturnVa
         )
     day, reference = form.registered_on.data, form.reference.data or ""
     actor, now = current_actor(), request_time()
-    keep_sum = form.keeps_sum()
+    keep_sum, seen = form.keeps_sum(), form.seen_cents.data
     ledger.note_registered(
-        notice, day, reference=reference, keep_sum=keep_sum, actor=actor, now=now
+        notice, day, reference=reference, keep_sum=keep_sum, seen_cents=seen, actor=actor, now=now
     )
     flash(_("Noted. The sum is still to be corrected there.") if keep_sum else _("Noted."))
     return redirect(url_for(".index"))

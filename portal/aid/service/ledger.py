@@ -24,7 +24,7 @@ from portal.aid.service.ceilings import require_room
 from portal.aid.service.valuation import AidValue
 from portal.aid.wording import Words, in_both, stored_text, text_columns
 from portal.core.errors import Mistake, Refused
-from portal.core.wording import N_, Bilingual, Sentence
+from portal.core.wording import N_, Bilingual, Money, Sentence
 from portal.extensions import db
 from portal.models import (
     PORTAL,
@@ -52,6 +52,7 @@ EARLIER_AID = "earlier aid"
 SOON = timedelta(days=7)
 TOGETHER = N_("Counted together with %(companies)s.")
 OWN = N_("%(company)s is an organisation of yours. Ask a colleague to enter its aid.")
+OTHER_SUM = N_("The grant has changed to %(sum)s. See that the register says so, then save.")
 TOO_EARLY = N_("It was granted on %(day)s. Choose that day or a later one.")
 HAS_WORTH = Sentence(N_("What this place is worth on this legal basis is entered already."))
 SAME_SUM = N_(
@@ -240,6 +241,7 @@ def note_registered(
     *,
     reference: str,
     keep_sum: bool = False,
+    seen_cents: int | None = None,
     actor: Actor,
     now: datetime,
 ) -> None:
@@ -250,10 +252,13 @@ def note_registered(
     if day < notice.entry.granted_on:
         raise Mistake("registered_on", Sentence(TOO_EARLY, {"day": notice.entry.granted_on}))
     lock_scheme(notice.entry.scheme)
+    left = notice.entry.cents - queries.taken_back(notice.entry)
+    if seen_cents not in {None, left}:
+        raise Mistake("seen_cents", Sentence(OTHER_SUM, {"sum": Money(left, "EUR")}))
     notice.registered_on, notice.register_reference = day, reference
     notice.registered_by_id = actor.id
     if notice.registered_cents is None or not keep_sum:
-        notice.registered_cents = notice.entry.cents - queries.taken_back(notice.entry)
+        notice.registered_cents = left
     record(AidAction.REGISTERED, notice.entry, actor=actor, now=now)
 
 

@@ -6,6 +6,7 @@ from portal.aid.queries.ledger import REGISTER
 from portal.aid.rules import working_days_after
 from portal.models import AidKind, AidNotice, CompanyRecord, Reminder
 from tests.factories import days
+from tests.support.browser import filled_in
 
 
 def test_the_time_for_a_correction_goes_with_the_registration(browser, session, make):
@@ -96,3 +97,22 @@ def test_the_line_for_the_register_has_the_legal_name(browser, session, make):
     assert "No organisation number is known." in browser.get("aid.index").text
     browser.get("aid.register_lines")
     assert browser.response.text.splitlines()[1].startswith(";Kari Lie Lyd;")
+
+
+def test_a_sum_that_shrank_since_the_list_was_read_is_pointed_out(
+    browser, another_browser, session, make
+):
+    entry = make.AidEntry(kind=AidKind.GRANTED)
+    session.add(notice := AidNotice(entry_id=entry.id, register_due_on=days(5).date()))
+    browser.sign_in(make.staff("programmes"))
+    link = browser.get("aid.index").select_one("a[href*='/registered']")["href"]
+    another_browser.sign_in(make.staff("programmes"))
+    another_browser.fill("aid.take_back", {"amount": "5 000", "reason": "Left early"}, id=entry.id)
+    noted = filled_in(browser.open("GET", link).main.form)
+    noted["registered_on"] = days(0).date().isoformat()
+    page = browser.open("POST", link, data=noted, expect=422)
+    assert notice.registered_cents is None
+    assert "The grant has changed to" in page.text
+    assert browser.get("aid.index").select("a[href$='cents=1500000']")
+    browser.open("POST", link, data=filled_in(page.main.form), expect=302)
+    assert notice.registered_cents == 15_000_00
