@@ -6,7 +6,7 @@ from uuid import UUID
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, RadioField
+from wtforms import BooleanField, HiddenField, RadioField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, NumberRange, Optional, ValidationError
 
@@ -24,7 +24,7 @@ from portal.programmes.rules.mentor_sessions import (
     agreed_points,
     is_confirmed,
 )
-from portal.programmes.service.mentor_reports import Notes
+from portal.programmes.service.mentor_reports import Notes, fingerprint
 from portal.programmes.service.mentor_sessions import Appointment
 from portal.web.forms.choices import as_id
 from portal.web.forms.fields import DayField, Label, MaxLength, Prose, Trimmed
@@ -237,7 +237,7 @@ class ReportForm(Form):
             del form.outcome
             if session.reason or {outcome, session.company_said} != {SessionWord.HELD}:
                 del form.minutes
-        if session.planned_at is not None:
+        if session.planned_at is not None and not form.agreed.raw_data:
             del form.agreed
         return form
 
@@ -280,11 +280,14 @@ class DisputeForm(Edited, BlankForm):
 class PlanAgreedForm(Form):
     """By which day a company reaches what it agreed on with its mentor."""
 
+    seen = HiddenField()
     due_on = DayField(
         _("By which day?"), validators=[InputRequired(_("Choose a day, such as 2026-12-01."))]
     )
 
     @classmethod
-    def about(cls, *_subjects: object, **_kwargs: object) -> Self:
+    def about(cls, *subjects: MentorSession, **_kwargs: object) -> Self:
         """Propose four weeks from now."""
-        return cls(data={"due_on": today(now=request_time()) + MILESTONE_NEAR * 4})
+        form = cls(data={"due_on": today(now=request_time()) + MILESTONE_NEAR * 4})
+        form.seen.render_kw = {"value": fingerprint(subjects[0])}
+        return form

@@ -3,12 +3,12 @@
 from dataclasses import dataclass
 from datetime import date, datetime
 
-from portal.core.errors import Refused
+from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.models import Actor, MentorSession, SessionSide, SessionState, SessionWord
 from portal.platform import mail
 from portal.platform.locks import lock
-from portal.platform.versions import require_version
+from portal.platform.versions import require_version, short_hash
 from portal.programmes import policy
 from portal.programmes.audit_actions import MentorAction
 from portal.programmes.mails import mentor_sessions as letters
@@ -31,6 +31,7 @@ OTHER_LENGTH = N_(
     "The length was changed to %(minutes)s minutes since you opened this page. Open it again, then"
     " answer."
 )
+REWORDED = Sentence(N_("What was agreed has changed since you opened this page. Read it again."))
 NOTHING_AGREED = Sentence(N_("Nothing was agreed that could become a milestone."))
 
 
@@ -164,7 +165,19 @@ def is_former_mentor(session: MentorSession, *, actor: Actor) -> bool:
     return has_parted or session.mentor.ended_on is not None
 
 
-def plan_agreed(session: MentorSession, due_on: date, *, actor: Actor, now: datetime) -> int:
+def fingerprint(session: MentorSession) -> str:
+    """Return a short hash of what was agreed, to detect changes since a page was read."""
+    return short_hash(agreed_points(session.agreed))
+
+
+def points_left_out(session: MentorSession, written: str) -> list[str]:
+    """Return the points that a mentor wrote and that are not stored."""
+    return [each for each in agreed_points(written) if each not in agreed_points(session.agreed)]
+
+
+def plan_agreed(
+    session: MentorSession, due_on: date, *, seen: str | None = None, actor: Actor, now: datetime
+) -> int:
     """Make milestones of all that was agreed, once; return how many."""
     require(policy.arranges(actor, session))
     lock(session)
@@ -176,6 +189,8 @@ def plan_agreed(session: MentorSession, due_on: date, *, actor: Actor, now: date
     require_in_cohort(participation)
     if is_former_mentor(session, actor=actor):
         raise Refused(ENDED)
+    if seen and seen != fingerprint(session):
+        raise Mistake("seen", REWORDED)
     goals = [MilestoneWords(title=point, due_on=due_on) for point in points]
     planned = [milestones.add(participation, words, actor=actor, now=now) for words in goals]
     milestones.announce(planned, actor=actor, now=now)

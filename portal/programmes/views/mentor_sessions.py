@@ -1,5 +1,7 @@
 """Pages of hours with mentors: opened, booked, moved, cancelled, and what became of them."""
 
+from textwrap import shorten
+
 from flask import Response, flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -188,6 +190,10 @@ def report(session: MentorSession, form: ReportForm) -> ResponseReturnValue:
     else:
         mentor_reports.change_notes(session, form.session_notes(), actor=actor, now=now)
     flash(_("Saved."), "good")
+    if late := mentor_reports.points_left_out(session, form.session_notes().agreed):
+        points = shorten("; ".join(late), 600, placeholder=" …")
+        flash(_("Milestones were made meanwhile, so this is not saved: %(points)s", points=points),
+              "warning")  # fmt: skip
     return redirect_to_session(session)
 
 
@@ -231,8 +237,8 @@ def plan_agreed(session: MentorSession, form: PlanAgreedForm) -> ResponseReturnV
         return form.page(
             "programmes/mentors/plan_agreed.html", session=session, agreed=points, closed=closed
         )
-    actor, now = current_actor(), request_time()
-    number = mentor_reports.plan_agreed(session, form.due_on.data, actor=actor, now=now)
+    seen, actor, now = form.seen.data, current_actor(), request_time()
+    number = mentor_reports.plan_agreed(session, form.due_on.data, seen=seen, actor=actor, now=now)
     flash(
         ngettext("%(num)s milestone is planned.", "%(num)s milestones are planned.", number), "good"
     )

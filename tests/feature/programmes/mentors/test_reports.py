@@ -271,3 +271,30 @@ def test_a_company_confirms_only_the_length_that_it_read(
     assert "changed to 180 minutes" in page.main.text
     browser.press("mentors.session", "Yes, we met", id=met.id)
     assert met.company_confirmed_at
+
+
+def test_points_that_changed_are_read_before_they_become_milestones(
+    browser, another_browser, session, met, ola, team
+):
+    another_browser.sign_in(ola)
+    another_browser.fill("mentors.report", {"outcome": "held", "agreed": "Call shops"}, id=met.id)
+    browser.sign_in(team)
+    form = browser.get("mentors.session", id=met.id).select_one("form[action$=milestones]")
+    another_browser.fill("mentors.report", {"agreed": "Hire a seller"}, id=met.id)
+    page = browser.send("mentors.plan_agreed", filled_in(form), id=met.id, expect=422)
+    assert session.scalars(select(Milestone.title)).all() == []
+    assert "Hire a seller" in page.text
+    browser.send("mentors.plan_agreed", filled_in(page.main.form), id=met.id)
+    assert session.scalars(select(Milestone.title)).all() == ["Hire a seller"]
+
+
+def test_a_mentor_is_told_which_points_came_too_late(browser, another_browser, met, ola, team):
+    browser.sign_in(ola)
+    browser.fill("mentors.report", {"outcome": "held", "agreed": "Call shops"}, id=met.id)
+    opened = filled_in(browser.get("mentors.report", id=met.id).main.form)
+    another_browser.sign_in(team)
+    another_browser.press("mentors.session", "Make them milestones", id=met.id)
+    more = {"agreed": "Call shops\nHire a seller", "notes": "A good talk."}
+    browser.send("mentors.report", opened | more, id=met.id)
+    assert (met.agreed, met.notes) == ("Call shops", "A good talk.")
+    assert "not saved: Hire a seller" in browser.get("mentors.session", id=met.id).text
