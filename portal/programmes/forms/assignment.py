@@ -42,6 +42,7 @@ class GiveForm(BlankForm):
 class AgreedForm(Form):
     """The score on which a panel agreed, and why."""
 
+    seen = HiddenField()
     agreed = WholeField(
         _("Agreed score"),
         description=_("From 0 to 100. Left empty, the mean of the reviews counts."),

@@ -96,6 +96,14 @@ def is_assessed_without_stages(call: Call) -> bool:
     return bool(db.session.scalar(select(statement.exists())))
 
 
+def agreed_result(application: Application) -> StageResult | None:
+    """Return how an application stands in its stage, if a panel agreed on its score."""
+    statement = select(StageResult).filter_by(
+        application_id=application.id, stage_id=application.stage_id
+    )
+    return db.session.scalar(statement.where(StageResult.agreed.is_not(None)))
+
+
 def result(application_id: UUID, stage_id: UUID) -> StageResult | None:
     """Return how an application stands in a stage, locked: its reviews are added up under it."""
     statement = select(StageResult).where(

@@ -9,6 +9,7 @@ from portal.extensions import db
 from portal.models import Actor, Application, CallStage, ConflictState, StageResult
 from portal.platform import audit
 from portal.platform.audit import About
+from portal.platform.versions import short_hash
 from portal.programmes import policy
 from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.queries import stages as queries
@@ -17,6 +18,7 @@ from portal.programmes.rules import scores
 from portal.programmes.service.permissions import require
 
 NO_STAGE = Sentence(N_("This application is in no stage."))
+CHANGED = Sentence(N_("Somebody else has changed this since you opened it."))
 UNEXPLAINED = Sentence(N_("Write why, so that the decision can be explained."))
 
 
@@ -51,8 +53,20 @@ def why_no_score(application: Application) -> Sentence | None:
     return None if application.stage_id else NO_STAGE
 
 
+def fingerprint(application: Application) -> str:
+    """Return a short hash of what a panel agreed on, to detect changes since a page was read."""
+    result = queries.agreed_result(application)
+    return short_hash(application.stage_id, result and (result.agreed, result.agreed_reason))
+
+
 def agree_on_score(
-    application: Application, score: int | None, reason: str, *, actor: Actor, now: datetime
+    application: Application,
+    score: int | None,
+    reason: str,
+    *,
+    seen: str | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> None:
     """Let the score count that a panel agreed on; without one, the mean of the reviews does."""
     require(policy.assesses(actor, application))
@@ -60,6 +74,9 @@ def agree_on_score(
     result = queries.result(application.id, stage_id) if stage_id else None
     if stage_id is None or result is None:
         raise Refused(NO_STAGE)
+    is_saved = result.agreed == score and (score is None or result.agreed_reason == reason)
+    if seen and seen != fingerprint(application) and not is_saved:
+        raise Mistake("seen", CHANGED)
     if score is not None and not reason:
         raise Mistake("reason", UNEXPLAINED)
     result.agreed, result.agreed_reason = score, reason if score is not None else ""

@@ -97,8 +97,13 @@ def agree_on_score(application: Application, form: AgreedForm) -> ResponseReturn
     """Write down the score on which a panel agreed."""
     if not form.accepted:
         closed = results.why_no_score(application)
-        return form.page("programmes/stages/agree.html", application=application, closed=closed)
+        form.seen.data = results.fingerprint(application)
+        result = stage_queries.agreed_result(application)
+        return form.page(
+            "programmes/stages/agree.html", application=application, result=result, closed=closed
+        )
     score, reason = form.agreed.data, form.reason.data or ""
-    results.agree_on_score(application, score, reason, actor=current_actor(), now=request_time())
+    seen, actor, now = form.seen.data, current_actor(), request_time()
+    results.agree_on_score(application, score, reason, seen=seen, actor=actor, now=now)
     flash(_("Saved."), "good")
     return redirect(url_for(".application_reviews", id=application.id))

@@ -5,7 +5,8 @@ import csv
 import pytest
 from sqlalchemy import select
 
-from portal.models import Application, ApplicationState, ReviewState
+from portal.models import Application, ApplicationState, ReviewState, StageResult
+from tests.support.browser import filled_in
 from tests.support.spreadsheets import read_csv
 
 
@@ -83,3 +84,20 @@ def test_no_place_hangs_on_a_review_that_does_not_count(browser, team, read):
     read.update(void)
     browser.sign_in(team)
     assert "No place hangs on a single reviewer." in line_after_one(browser, read)
+
+
+def test_a_score_that_a_colleague_entered_is_read_before_it_is_replaced(
+    browser, another_browser, session, team, colleague, read
+):
+    id, agree = read("Alfa", 20.0, 80.0)[0].application.id, "programmes.agree_on_score"
+    browser.sign_in(team)
+    mine = filled_in(browser.get(agree, id=id).main.form) | {"agreed": "60", "reason": "Panel"}
+    another_browser.sign_in(colleague)
+    another_browser.fill(agree, {"agreed": "70", "reason": "The patent is granted."}, id=id)
+    page = browser.send(agree, mine, id=id, expect=422)
+    assert session.scalar(select(StageResult.agreed_reason)) == "The patent is granted."
+    assert "70 is agreed already" in page.text
+    assert "The patent is granted." in page.text
+    for _click in range(2):
+        browser.send(agree, filled_in(page.main.form), id=id)
+    assert session.scalar(select(StageResult.score)) == 60
