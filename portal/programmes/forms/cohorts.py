@@ -270,6 +270,7 @@ class JudgeForm(ReasonInBothLanguages, BlankForm):
     """Whether a milestone counts, and what the company is told."""
 
     reason_field = "note"
+    seen = HiddenField()
     verdict = RadioField(
         _("Is it reached?"),
         choices=[

@@ -210,10 +210,16 @@ def hand_in(
     mail.queue(*letters.handed_in(milestone, recipients))
 
 
+def evidence_fingerprint(milestone: Milestone) -> str:
+    """Return a short hash of what is judged: what is to be reached, and what shows it."""
+    return short_hash(fingerprint(milestone), milestone.evidence)
+
+
 def judge(
     milestone: Milestone,
     *,
     achieved: bool,
+    seen: str | None = None,
     note: str = "",
     actor: Actor,
     now: datetime,
@@ -224,6 +230,8 @@ def judge(
         raise Mistake("note", WHY)
     name = "achieve" if achieved else "return"
     lock(milestone)
+    if seen and seen != evidence_fingerprint(milestone):
+        raise Mistake("seen", REWORDED)
     with db.session.no_autoflush:  # constraints hold only after all changes
         step = make_move(name, milestone, actor=actor, now=now)
         milestone.note = note

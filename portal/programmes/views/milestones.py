@@ -131,16 +131,13 @@ def judge_milestone(milestone: Milestone, form: JudgeForm) -> ResponseReturnValu
     if form.accepted:
         achieved, note = form.verdict.data == "achieved", form.note.data or ""
         service.judge(
-            milestone,
-            achieved=achieved,
-            note=note,
-            by_language=form.reason_by_language(),
-            actor=current_actor(),
-            now=request_time(),
-        )
+            milestone, achieved=achieved, note=note, by_language=form.reason_by_language(),
+            seen=form.seen.data, actor=current_actor(), now=request_time(),
+        )  # fmt: skip
         readers = service.people_to_notify(milestone, now=request_time())
         flash_read_by(readers, _("Saved, and the company is told."))
         return redirect_to_milestone(milestone)
+    form.seen.data = service.evidence_fingerprint(milestone)
     may = MILESTONE.offers("achieve", milestone, actor=current_actor())
     return form.page("programmes/cohorts/judge.html", milestone=milestone, may=may)
 

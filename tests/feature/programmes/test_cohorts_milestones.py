@@ -398,3 +398,22 @@ def test_a_reworded_milestone_is_read_before_it_is_handed_in(
     assert "Three that pay" in page.main.text
     browser.send("programmes.hand_in", filled_in(page.select_one(form)), id=id)
     assert (milestone.state, milestone.evidence) == ("submitted", "Signed on Monday.")
+
+
+def test_what_was_handed_in_anew_is_read_before_it_is_judged(
+    browser, another_browser, make, place, founder, team, colleague
+):
+    milestone = make.Milestone(participation=place, state="submitted", evidence="They said yes.")
+    id, judge = milestone.id, "programmes.judge_milestone"
+    more = {"verdict": "more", "note": "Show us the contract."}
+    browser.sign_in(team)
+    opened = filled_in(browser.get(judge, id=id).main.form)
+    another_browser.sign_in(colleague)
+    another_browser.fill(judge, more, id=id)
+    another_browser.sign_in(founder)
+    another_browser.fill("programmes.hand_in", {"evidence": "The signed contract."}, id=id)
+    page = browser.send(judge, opened | more, id=id, expect=422)
+    assert milestone.state is MilestoneState.SUBMITTED
+    assert "The signed contract." in page.text
+    browser.send(judge, filled_in(page.main.form) | {"verdict": "achieved", "note": ""}, id=id)
+    assert milestone.state is MilestoneState.ACHIEVED
