@@ -9,6 +9,7 @@ from sqlalchemy import select
 
 from portal.models import Affiliation, AffiliationRole, Person
 from tests.feature.members.conftest import FACTS, NUMBER
+from tests.support.browser import filled_in
 
 
 def test_staff_confirm_an_organisation_once(browser, make, letters):
@@ -111,3 +112,15 @@ def test_the_list_of_organisations_opens_clean_in_a_spreadsheet(browser, make, k
     narrowed = browser.client.get("/admin/organisations/export?show=unconfirmed&begins=b").text
     assert "Berg" in narrowed
     assert "1+1" not in narrowed
+
+
+def test_a_name_that_staff_did_not_read_is_not_confirmed(browser, another_browser, make):
+    organisation = make.Organisation(confirmed_at=None, slug="firm")
+    browser.sign_in(make.staff("membership"))
+    form = browser.get("members.organisation", slug="firm").select_one("form[action$='/confirm']")
+    another_browser.sign_in(make.colleague(organisation))
+    another_browser.fill("members.edit_organisation", {"legal_name": "Other AS"}, slug="firm")
+    browser.send("members.confirm", filled_in(form), slug="firm", expect=409)
+    assert (organisation.legal_name, organisation.confirmed_at) == ("Other AS", None)
+    browser.press("members.organisation", "Confirm it", slug="firm")
+    assert organisation.confirmed_at is not None

@@ -33,7 +33,7 @@ from portal.platform import audit, files, mail, signals
 from portal.platform.audit import About
 from portal.platform.files import Upload
 from portal.platform.newcomers import BLOCKED
-from portal.platform.versions import bump_version, require_version
+from portal.platform.versions import bump_version, require_version, short_hash
 
 CONFIRM_FIRST = Sentence(
     N_("Confirm your e-mail address first: we sent you a message with a button for it.")
@@ -48,6 +48,7 @@ HERE_ALREADY = Sentence(
     N_("An organisation with this number is here already. Go back one step to ask to join it.")
 )
 CONFIRMED = Sentence(N_("This organisation is confirmed already."))
+RENAMED = Sentence(N_("The name or number has changed since you opened this page. Check it again."))
 OWN = Sentence(N_("You belong to this organisation, so somebody else of the staff confirms it."))
 
 
@@ -261,7 +262,12 @@ def stored_facts(row: Organisation) -> dict[str, object]:
     return {name: getattr(row, name) for name in names} | lists
 
 
-def confirm(row: Organisation, *, actor: Actor, now: datetime) -> None:
+def fingerprint(row: Organisation) -> str:
+    """Return a short hash of what staff check before they confirm an organisation."""
+    return short_hash(row.display_name, row.legal_name, row.number, row.country)
+
+
+def confirm(row: Organisation, *, seen: str | None = None, actor: Actor, now: datetime) -> None:
     """Confirm an organisation as checked by staff."""
     if row.confirmed_at is not None:
         raise Refused(CONFIRMED)
@@ -269,6 +275,8 @@ def confirm(row: Organisation, *, actor: Actor, now: datetime) -> None:
         raise NotAllowed
     if actor.belongs_to(row.id):
         raise Refused(OWN)
+    if seen and seen != fingerprint(row):
+        raise Refused(RENAMED)
     row.confirmed_at, row.confirmed_by_id = now, actor.id
     mail.queue(
         *organisations_mails.organisation_confirmed(row, affiliations.administrators_of(row.id))

@@ -163,6 +163,7 @@ def organisation(organisation: Organisation) -> ResponseReturnValue:
     return render_template(
         "members/organisation.html",
         organisation=organisation,
+        seen=organisations_service.fingerprint(organisation),
         **about,
         today=cluster.today(now=now),
         **organisation_permissions(organisation, actor=actor),

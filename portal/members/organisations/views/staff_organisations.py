@@ -132,7 +132,8 @@ def holder(form: RegisterForForm) -> Person:
 )
 def confirm(organisation: Organisation, form: Form) -> ResponseReturnValue:
     """Confirm an organisation as checked by staff."""
-    organisations_service.confirm(organisation, actor=current_actor(), now=request_time())
+    seen, actor = request.form.get("seen"), current_actor()
+    organisations_service.confirm(organisation, seen=seen, actor=actor, now=request_time())
     text = _("The organisation is confirmed, and its administrators get an e-mail.")
     flash_read_by(administrators_of(organisation.id), text)
     return redirect(url_for(".organisation", slug=organisation.slug))
