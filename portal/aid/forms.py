@@ -43,7 +43,7 @@ from portal.platform.cluster import aid_years, today
 from portal.platform.exchange_rates import EURO, KRONER, rate_on
 from portal.platform.language import day, localized_text, money, translate_sentence
 from portal.web.forms.fields import DayField, Label, MaxLength, NewKey, Prose, Trimmed, WholeField
-from portal.web.forms.form import BlankForm, Edited, EditedVersion, Form
+from portal.web.forms.form import BlankForm, Edited, Form, SeenFingerprint
 from portal.web.forms.organisations import OrganisationField
 from portal.web.money import KronerField
 
@@ -398,7 +398,7 @@ class RegisteredForm(Form):
     registered_on = DayField(_("When?"), [InputRequired(_("Choose a day.")), not_in_future])
     reference = Trimmed(_("Its reference there"), [WORDS])
     corrected = BooleanField(_("The sum is corrected in the register"))
-    seen_cents = EditedVersion()
+    seen_cents = SeenFingerprint()
     cents: int
 
     @classmethod
@@ -406,9 +406,9 @@ class RegisteredForm(Form):
         """Fill in what was noted before, and ask about the sum where the grant has shrunk since."""
         defaults = {"registered_on": notice.registered_on, "reference": notice.register_reference}
         form, left = cls(data=defaults), notice.entry.cents - taken_back(notice.entry)
-        form.cents = left
+        form.cents, form.seen_cents.current = left, str(left)
         if not form.is_submitted():  # the sum is copied from the list, which was opened earlier
-            form.seen_cents.data = request.args.get("cents", left, type=int)
+            form.seen_cents.data = request.args.get("cents")
         if notice.registered_cents is None or notice.registered_cents == left:
             del form.corrected
         else:
@@ -417,12 +417,6 @@ class RegisteredForm(Form):
                 "It said %(old)s, and has to say %(new)s.", old=old, new=new
             )
         return form
-
-    def refuse(self, refusal: Mistake | Clash) -> None:
-        """Count a changed sum as read once it was pointed out."""
-        super().refuse(refusal)
-        if self.seen_cents.errors:
-            self.seen_cents.data = self.cents
 
     def keeps_sum(self) -> bool:
         """Tell whether the sum in the register is still to be corrected."""

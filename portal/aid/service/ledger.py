@@ -241,7 +241,7 @@ def note_registered(
     *,
     reference: str,
     keep_sum: bool = False,
-    seen_cents: int | None = None,
+    seen_cents: str | None = None,
     actor: Actor,
     now: datetime,
 ) -> None:
@@ -253,7 +253,7 @@ def note_registered(
         raise Mistake("registered_on", Sentence(TOO_EARLY, {"day": notice.entry.granted_on}))
     lock_scheme(notice.entry.scheme)
     left = notice.entry.cents - queries.taken_back(notice.entry)
-    if seen_cents not in {None, left}:
+    if seen_cents and seen_cents != str(left):
         raise Mistake("seen_cents", Sentence(OTHER_SUM, {"sum": Money(left, "EUR")}))
     notice.registered_on, notice.register_reference = day, reference
     notice.registered_by_id = actor.id

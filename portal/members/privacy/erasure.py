@@ -9,7 +9,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Uuid, delete, insert, literal, or_, select, update
+from sqlalchemy import ColumnElement, Uuid, and_, delete, insert, literal, or_, select, update
 
 from portal.core.errors import NotAllowed, Refused
 from portal.core.wording import N_, Sentence
@@ -191,7 +191,7 @@ def reasons_about(whose: DataSubject, key: str) -> ColumnElement[bool]:
     category = personal_data.CATEGORIES[key]
     rows = select(category.model.__table__.c.id).where(category.belongs_to(whose))
     is_kind = AuditEvent.subject_type == category.model.__tablename__
-    return is_kind & AuditEvent.subject_id.in_(rows) & (AuditEvent.note != "")
+    return and_(is_kind, AuditEvent.subject_id.in_(rows), AuditEvent.note != "")
 
 
 def delete_letters_and_jobs(whose: DataSubject, *, now: datetime) -> None:

@@ -12,7 +12,7 @@ from flask_wtf.file import FileField
 from markupsafe import Markup, escape
 from uuid_utils.compat import uuid7
 from werkzeug.datastructures import CombinedMultiDict, MultiDict
-from wtforms import Field, PasswordField, SelectField, SelectMultipleField
+from wtforms import Field, HiddenField, PasswordField, SelectField, SelectMultipleField
 from wtforms.fields.choices import Choice
 from wtforms.fields.core import UnboundField
 from wtforms.i18n import messages_path
@@ -224,6 +224,16 @@ class SeenVersion(EditedVersion):
     def display_value(self) -> str:
         """Show the version of the terms that stand on the page now."""
         return "" if self.current is None else str(self.current)
+
+
+class SeenFingerprint(DisplayValue, HiddenField):  # type: ignore[misc]  # WTForms has no type hints
+    """What somebody read on another page before they came to this form."""
+
+    current = ""
+
+    def display_value(self) -> str:
+        """Keep what was sent, until the form has said that it changed."""
+        return self.current if self.errors or not self.data else str(self.data)
 
 
 def earlier_version() -> int | None:

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import HiddenField, SelectField
+from wtforms import SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import (
     DataRequired,
@@ -44,7 +44,6 @@ from portal.web.forms.choices import as_optional_id, keep_choice
 from portal.web.forms.fields import (
     SIGNED_NUMBER,
     DayField,
-    DisplayValue,
     FormKey,
     MarkedText,
     MaxLength,
@@ -54,7 +53,7 @@ from portal.web.forms.fields import (
     Trimmed,
     WholeField,
 )
-from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.form import BlankForm, Edited, Form, SeenFingerprint
 from portal.web.forms.words import WordField, choices
 
 YEAR = [
@@ -326,16 +325,6 @@ class ReadingDayForm(Form):
     read_on = DayField(_("On which day"), validators=[InputRequired(_("Choose the day."))])
 
 
-class DraftSeen(DisplayValue, HiddenField):  # type: ignore[misc]  # WTForms has no type hints
-    """The fingerprint of the draft as it was when the form was opened."""
-
-    current = ""
-
-    def display_value(self) -> str:
-        """Keep what was sent, until the form says that the draft has changed."""
-        return self.current if self.errors or not self.data else str(self.data)
-
-
 class AdoptForm(Form):
     """Which resolution adopted a version."""
 
@@ -347,7 +336,7 @@ class AdoptForm(Form):
         coerce=as_optional_id,
         validators=[InputRequired(_("Choose the resolution that adopted it."))],
     )
-    seen = DraftSeen()
+    seen = SeenFingerprint()
 
     offered: dict[UUID, Resolution]
 
@@ -374,7 +363,7 @@ class AdoptFirstForm(Form):
 
     body_id = SelectField(_("Who adopted it"), coerce=as_optional_id)
     decided_on = DayField(_("On which day"), validators=[InputRequired(_("Choose the day."))])
-    seen = DraftSeen()
+    seen = SeenFingerprint()
     offered: dict[UUID, Body]
 
     @classmethod
