@@ -181,7 +181,7 @@ class ChangeTicketForm(Form):
     def read(self) -> None:
         """Require that the price was shown, and that other aid is declared where a place is aid."""
         super().read()
-        if outdated := self.prices.why_outdated(self.ticket_id.data):
+        if outdated := self.prices.why_outdated(self.ticket_id.data, gets_aid=bool(self.aided)):
             self.ticket_id.errors = [language.translate_sentence(outdated)]
             self.accepted = False
         if self.ticket_id.data in self.aided and not self.declares.data:
@@ -227,7 +227,7 @@ class ReinstateForm(Form):
         """Require that the price of today was shown."""
         super().read()
         [ticket] = self.prices.tickets
-        if outdated := self.prices.why_outdated(str(ticket.id)):
+        if outdated := self.prices.why_outdated(str(ticket.id), gets_aid="declares" in self):
             self.form_errors = [language.translate_sentence(outdated)]
             self.accepted = False
 

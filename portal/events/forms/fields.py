@@ -39,12 +39,14 @@ class PricesShown(DisplayValue, HiddenField):  # type: ignore[misc]  # WTForms h
         """Note the prices and the aid as they are now."""
         return " ".join(f"{price_key(each)} {aid_key(each)}" for each in self.tickets)
 
-    def why_outdated(self, ticket_id: str) -> Sentence | None:
+    def why_outdated(self, ticket_id: str, *, gets_aid: bool = True) -> Sentence | None:
         """Say that the chosen ticket has another price, or other aid, than when the page opened."""
         ticket = next((each for each in self.tickets if str(each.id) == ticket_id), None)
-        if ticket and ticket.aid_ore and self.data and aid_key(ticket) not in self.data.split():
+        if ticket is None or not self.data:
+            return None
+        if gets_aid and ticket.aid_ore and aid_key(ticket) not in self.data.split():
             return Sentence(NEW_AID, {"sum": amount(ticket.aid_ore), "price": price(ticket)})
-        if ticket and self.data and price_key(ticket) not in self.data.split():
+        if price_key(ticket) not in self.data.split():
             return Sentence(NEW_PRICE, {"price": price(ticket)})
         return None
 

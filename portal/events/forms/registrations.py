@@ -173,7 +173,8 @@ class PeopleForm(Form):
             self.add_error(0, "who" if self.field(0, "who") is not None else "name", NOBODY)
         for row in self.filled:
             self.check(row)
-            if outdated := self.prices.why_outdated(self.answer(row, "ticket_id")):
+            ticket_id = self.answer(row, "ticket_id")
+            if outdated := self.prices.why_outdated(ticket_id, gets_aid=self.brings_aid()):
                 self.add_error(row, "ticket_id", outdated)
         if self.brings_aid() and not self["declares"].data:
             self["declares"].errors = [self.undeclared]
@@ -181,6 +182,8 @@ class PeopleForm(Form):
 
     def brings_aid(self) -> bool:
         """Tell whether a place that was chosen is aid to the company, which then declares first."""
+        if "declares" not in self:  # no ticket is aid, or they come on their own
+            return False
         ticket_ids = {self.answer(row, "ticket_id") for row in self.filled}
         return any(ticket.aid_ore and str(ticket.id) in ticket_ids for ticket in self.tickets)
 

@@ -75,3 +75,34 @@ def test_aid_that_changed_is_shown_before_it_is_granted(
     assert "Now: NOK 80,000" in page.main.text
     browser.send("events.register", filled_in(page.select_one(FORM)), slug="ibc")
     assert session.scalar(select(AidEntry.amount)) == 80_000_00
+
+
+@pytest.fixture
+def free_with_aid(make, event):
+    event.open_to_all = True
+    return make.ticket(event, 3, aid_ore=20_000_00, aid_scheme=make.AidScheme())
+
+
+def test_who_comes_alone_declares_no_aid(browser, session, make, free_with_aid):
+    browser.sign_in(make.Person(), now=NOW)
+    browser.fill("events.register", slug="ibc")
+    assert session.scalar(select(Delegate.state)) == "confirmed"
+    assert session.scalar(select(AidEntry.id)) is None
+
+
+@pytest.mark.parametrize("way", ["register", "register_for", "change_ticket", "reinstate"])
+def test_aid_that_changed_holds_up_nobody_who_comes_alone(
+    browser, another_browser, session, make, event, free_with_aid, way
+):
+    where = {"slug": "ibc"}
+    if way == "change_ticket":
+        where = {"id": make.guest(make.ticket(event, 3)).id}
+    elif way == "reinstate":
+        where = {"id": make.guest(free_with_aid, "cancelled").id}
+    browser.sign_in(make.Person() if way == "register" else make.staff("events"), now=NOW)
+    opened = filled_in(browser.get(f"events.{way}", **where).select_one(FORM))
+    another_browser.sign_in(make.staff("administrator"))
+    another_browser.fill("events.edit_ticket", {"aid_ore": "80000"}, id=free_with_aid.id)
+    anna = row_fields(0, "Anna", "anna@example.org") if way == "register_for" else {}
+    browser.send(f"events.{way}", opened | anna, **where)
+    assert session.scalar(select(AidEntry.id)) is None
