@@ -72,3 +72,13 @@ def test_a_replaced_version_takes_figures_unless_the_action_went_to_another(
     browser.send("governance.update_strategy_action", told, id=action.id, expect=status)
     page = browser.get("governance.strategy_action", id=action.id)
     assert ("Tell how far it is" not in page.text) is is_lost
+
+
+def test_a_former_owner_gets_no_form_that_would_be_refused(browser, make, action, amended):
+    make.BodySeat(person=action.owner)
+    [copy] = amended.aims[0].actions
+    successor = {"owner_id": str(make.BodySeat().person_id)}
+    browser.fill("governance.hand_over_strategy_action", successor, id=copy.id)
+    adopt(browser, make, amended)
+    browser.sign_in(action.owner)
+    browser.get("governance.update_strategy_action", id=action.id, expect=403)

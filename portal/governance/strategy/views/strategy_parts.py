@@ -4,6 +4,7 @@ from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
+from portal.core.errors import NotAllowed
 from portal.governance.blueprint import bp
 from portal.governance.strategy import policy, rules
 from portal.governance.strategy.forms.strategies import (
@@ -119,6 +120,8 @@ def remove_strategy_action(action: StrategyAction) -> ResponseReturnValue:
 def update_strategy_action(action: StrategyAction, form: UpdateForm) -> ResponseReturnValue:
     """Say how far an action is today."""
     if not form.accepted:
+        if not service.may_update(action, actor=current_actor()):
+            raise NotAllowed
         latest = queries.latest_readings([action], action.aim.strategy).get(action.history_id)
         return form.page("governance/strategy/update.html", action=action, latest=latest)
     value = form.value.data if form.measured else None
