@@ -6,7 +6,7 @@ from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Row, Select, SQLColumnExpression, exists, func, or_, select
-from sqlalchemy.orm import Mapped
+from sqlalchemy.orm import Mapped, aliased
 
 from portal.core.alphabet import name_key, organisation_key
 from portal.core.errors import Refused
@@ -167,8 +167,10 @@ def still_belongs(
     *which: ColumnElement[bool],
 ) -> ColumnElement[bool]:
     """Return what is true of a row whose person has such a role in its organisation, not ended."""
+    account = aliased(Person)  # what a merged account did stays with it, its roles do not
     return exists().where(
-        Affiliation.person_id == person_id,
+        account.id == person_id,
+        Affiliation.person_id == func.coalesce(account.merged_into_id, account.id),
         Affiliation.organisation_id == organisation_id,
         Affiliation.ends_at.is_(None),
         *which,

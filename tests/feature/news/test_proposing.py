@@ -6,6 +6,7 @@ from sqlalchemy import select, update
 from portal.models import Affiliation, Article, OutgoingMail, PersonState
 from tests.factories.base import days
 from tests.factories.members import LONG_AGO
+from tests.feature.governance.merges import merge_people
 from tests.support.own_data import in_copy
 
 WORDS = {
@@ -317,3 +318,19 @@ def test_a_copy_has_the_answer_only_while_the_proposer_belongs(
     [row] = in_copy(app, anna, "articles")
     told = (None, None, None) if leaves else ("we-are-sold", "declined", "Sign first.")
     assert (row["slug"], row["state"], row["answer"]) == told
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("belongs", [True, False])
+@pytest.mark.parametrize("key", ["articles", "help_requests", "membership_applications"])
+def test_a_copy_follows_what_a_merged_account_sent_while_its_person_belongs(
+    app, session, make, key, belongs
+):
+    firm = make.Organisation()
+    old, colleague = make.colleague(firm), make.colleague(firm)
+    make.Article(author=old, proposed_for_id=firm.id, state="proposed")
+    make.HelpRequest(organisation=firm, asked_by=old)
+    make.MembershipApplication(organisation=firm, applicant=old, sent=True)
+    merge_people(app, session, make, colleague if belongs else make.Person(), old)
+    [row] = in_copy(app, old, key)
+    assert bool(row["state"]) is belongs
