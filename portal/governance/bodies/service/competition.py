@@ -4,12 +4,12 @@ from datetime import datetime
 from pathlib import Path
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import exists, or_, select
 
 from portal.core.errors import Mistake
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.models import Page, PageRevision
+from portal.models import BodySeat, Page, PageRevision, WrittenAnswer, WrittenState
 
 #: What editors call the page.
 KEY = "competition"
@@ -47,3 +47,19 @@ def accepted_rules(revision_id: UUID | None) -> PageRevision | None:
     if standing and revision_id != standing.id:
         raise Mistake("accepts", NEWER)
     return standing
+
+
+def keep_accepted_rules(seat: BodySeat, *, now: datetime) -> None:
+    """Let the rules hold for a new seat if its holder sits on, or has answered an open proposal."""
+    has_answered = exists().where(
+        WrittenAnswer.seat_id == BodySeat.id, WrittenAnswer.procedure.has(state=WrittenState.OPEN)
+    )
+    own = select(BodySeat).where(
+        BodySeat.body_id == seat.body_id,
+        BodySeat.person_id == seat.person_id,
+        BodySeat.rules_id.is_not(None),
+        BodySeat.ends_at <= seat.starts_at,
+        or_(BodySeat.ends_at >= min(now, seat.starts_at), has_answered),
+    )
+    if earlier := db.session.scalar(own.order_by(BodySeat.rules_accepted_at.desc()).limit(1)):
+        seat.rules_id, seat.rules_accepted_at = earlier.rules_id, earlier.rules_accepted_at

@@ -18,7 +18,7 @@ from portal.governance.bodies.queries.electorate import is_member
 from portal.governance.bodies.rules import SeatPeriod, is_past
 from portal.governance.bodies.service import requests
 from portal.governance.bodies.service.bodies import require_present
-from portal.governance.bodies.service.competition import accepted_rules
+from portal.governance.bodies.service.competition import accepted_rules, keep_accepted_rules
 from portal.governance.bodies.service.deputies import (
     carry_deputies,
     continuations,
@@ -189,6 +189,8 @@ def give_seat(
     if objection := rules.reason_against_seat(body, seat, term, others=others):
         raise Mistake(*objection)
     seat.starts_at = term.starts_at
+    if body.rivals and not accepted:
+        keep_accepted_rules(seat, now=now)
     db.session.add(seat)
     db.session.flush()
     if not is_past(seat, now=now):
@@ -395,7 +397,7 @@ def carry_over(seat: BodySeat, following: BodySeat, *, now: datetime) -> None:
 
     Who follows themselves has accepted the rules on competition already.
     """
-    if following.person_id == seat.person_id:
+    if following.person_id == seat.person_id and seat.rules_id:
         following.rules_id, following.rules_accepted_at = seat.rules_id, seat.rules_accepted_at
     carry_deputies(seat, following, now=now)
 
