@@ -98,7 +98,8 @@ def has_voters(body: Body, *, now: datetime) -> bool:
 def voters(of: WrittenProcedure, *, now: datetime) -> Sequence[BodySeat]:
     """Return the seats that answer a proposal; once it is counted, those that were then."""
     counted_at = of.resolution.created_at if of.resolution else now
-    rows = select_votes(of.body_id, now=min(counted_at, of.closes_at))
+    last_moment = of.closes_at - timedelta.resolution  # terms may end just when it closes
+    rows = select_votes(of.body_id, now=min(counted_at, last_moment))
     if (ids := counted_seats(of)) is not None:
         rows = select(BodySeat).where(BodySeat.id.in_(ids))
     seats = db.session.scalars(rows.options(joinedload(BodySeat.person))).all()

@@ -9,6 +9,7 @@ from portal.models import BodyMeetingState, BodySeat, FollowUp, MeetingAttendanc
 from tests.factories.base import days
 from tests.factories.members import today
 from tests.feature.governance.meetings.test_convocation import facts
+from tests.feature.governance.meetings.test_written_procedures import answer, close, proposal
 
 
 def methods(letters, person):
@@ -145,3 +146,19 @@ def test_a_secretary_who_stepped_out_reads_who_writes_those_minutes(
     make.Recusal(item=past_meeting.items[0], person=kari)
     browser.sign_in(kari)
     assert "appoint a deputy chair" in browser.get("governance.meeting", id=past_meeting.id).text
+
+
+def test_a_term_that_ends_with_the_time_to_answer_counts(app, at, browser, session, make, kari):
+    last, others = today() + timedelta(days=2), [make.Person(), make.Person()]
+    browser.sign_in(make.staff("membership"))
+    for person in others:
+        term = {"email": person.email, "ends_on": str(last)}
+        browser.fill("governance.appoint", term, slug="styret")
+    until_midnight = proposal(closes_at=f"{last + timedelta(days=1)}T00:00")
+    browser.fill("governance.propose_in_writing", until_midnight, slug="styret")
+    asked = session.scalars(select(WrittenProcedure)).one()
+    for person in (kari, *others):
+        answer(browser, person, asked, "yes" if person is kari else "no")
+    close(app, at)
+    session.expire_all()
+    assert asked.resolution.outcome == "rejected"
