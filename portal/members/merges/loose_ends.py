@@ -31,6 +31,9 @@ from portal.models import (
     Resolution,
     Review,
     ReviewState,
+    WrittenAnswer,
+    WrittenProcedure,
+    WrittenState,
     seat_counts,
 )
 from portal.models.members.merges import Mergeable
@@ -70,6 +73,7 @@ def of_organisations(
     held_for = {"organisation_id": duplicate.id}
     return {
         "seats_end": select_seats(now=now).filter_by(**held_for),
+        "answers_lapse": select_answers_for(duplicate, now=now),
         "parts_end": select(InitiativePerson.id).filter_by(**held_for, ended_at=None),
         "drafts_deleted": select_drafts(survivor, duplicate, now=now),
     }
@@ -78,6 +82,21 @@ def of_organisations(
 def select_seats(*, now: datetime) -> Select[UUID]:
     """Select the seats that are not over."""
     return select(BodySeat.id).where(or_(BodySeat.ends_at.is_(None), BodySeat.ends_at > now))
+
+
+def select_answers_for(organisation: Organisation, *, now: datetime) -> Select[UUID]:
+    """Select the answers to open proposals by those who sit for an organisation, in any term."""
+    used = aliased(BodySeat)
+    sits = select_seats(now=now).filter_by(
+        organisation_id=organisation.id, person_id=used.person_id, body_id=used.body_id
+    )
+    return (
+        select(WrittenAnswer.id)
+        .join(used, used.id == WrittenAnswer.seat_id)
+        .join(WrittenAnswer.procedure)
+        .where(WrittenProcedure.state == WrittenState.OPEN, WrittenProcedure.closes_at > now)
+        .where(sits.exists())
+    )
 
 
 def select_drafts(survivor: Mergeable, duplicate: Mergeable, *, now: datetime) -> Select[UUID]:

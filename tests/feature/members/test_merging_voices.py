@@ -169,3 +169,11 @@ def test_a_member_that_was_here_twice_goes_on_with_the_answer_that_it_sent(
     rows = session.scalars(select(ConsultationResponse))
     has_sent = {row.organisation: row.sent_at is not None for row in rows}
     assert has_sent == ({kept: False, lost: True} if number else {kept: True})
+
+
+def test_the_preview_tells_of_answers_that_end_with_the_seat_of_an_organisation(app, session, make):
+    stays, goes = make.Organisation(), make.Organisation(number=None)
+    for each in (stays, goes):
+        make.WrittenAnswer(seat__person=make.colleague(each), seat__organisation=each)
+    preview = merge_organisations(app, session, make, stays, goes)
+    assert (preview["seats_end"], preview.get("answers_lapse")) == (1, 1)
