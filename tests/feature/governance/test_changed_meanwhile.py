@@ -132,7 +132,7 @@ def test_a_draft_that_changed_is_read_before_it_is_adopted(office, another_brows
     another_browser.sign_in(make.staff("membership"))
     another_browser.fill("governance.edit_strategy_action", {"title_en": "Sell it"}, id=action.id)
     answers = {"resolution_id": resolution.id, "decided_on": "2024-05-02"}
-    page = office.send(way, opened | answers, id=strategy.id, expect={302, 422})
+    page = office.send(way, opened | answers, id=strategy.id, expect=422)
     assert strategy.state == "draft"
     assert "The draft was changed since you opened this page." in page.main.text
     office.send(way, filled_in(page.select_one(form)), id=strategy.id)
@@ -149,5 +149,5 @@ def test_a_forgotten_answer_hides_no_change_of_the_draft(office, another_browser
     another_browser.fill("governance.edit_strategy_action", {"title_en": "Sell it"}, id=action.id)
     again = filled_in(office.send(way, opened, id=strategy.id, expect=422).select_one(form))
     answers = {"resolution_id": resolution.id, "decided_on": "2024-05-02"}
-    office.send(way, again | answers, id=strategy.id, expect={302, 422})
+    office.send(way, again | answers, id=strategy.id, expect=422)
     assert strategy.state == "draft"

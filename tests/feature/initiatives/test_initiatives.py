@@ -481,8 +481,7 @@ def test_a_story_behind_thirty_later_ones_can_be_chosen(browser, make, lead, kin
     browser.sign_in(lead.person)
     slug, box = lead.initiative.slug, f"[value='{first.id}']"
     page = browser.get("initiatives.stories", slug=slug)
-    if link := page.find("a", string="Show all"):
-        page = browser.open("GET", link["href"], expect=200)
+    page = browser.open("GET", page.find("a", string="Show all")["href"], expect=200)
     assert page.select(box)
     browser.fill("initiatives.stories", {kind: str(first.id)}, slug=slug, show="all")
     assert browser.get("initiatives.stories", slug=slug).select(f"{box}[checked]")

@@ -393,7 +393,7 @@ def test_a_reworded_milestone_is_read_before_it_is_handed_in(
     another_browser.sign_in(manager)
     another_browser.fill("programmes.edit_milestone", {part: "Three that pay"}, id=id)
     answers = opened | {"evidence": "Signed on Monday."}
-    page = browser.send("programmes.hand_in", answers, id=id, expect={302, 422})
+    page = browser.send("programmes.hand_in", answers, id=id, expect=422)
     assert milestone.state == "planned"
     assert "Three that pay" in page.main.text
     browser.send("programmes.hand_in", filled_in(page.select_one(form)), id=id)

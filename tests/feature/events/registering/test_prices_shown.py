@@ -70,7 +70,7 @@ def test_aid_that_changed_is_shown_before_it_is_granted(
     another_browser.sign_in(make.staff("administrator"))
     another_browser.fill("events.edit_ticket", {"aid_ore": "80000"}, id=aided.id)
     anna = row_fields(0, "Anna", "anna@nordlys.no") | {"declares": "y"}
-    page = browser.send("events.register", opened | anna, expect={302, 422}, slug="ibc")
+    page = browser.send("events.register", opened | anna, expect=422, slug="ibc")
     assert session.scalar(select(AidEntry.amount)) is None
     assert "Now: NOK 80,000" in page.main.text
     browser.send("events.register", filled_in(page.select_one(FORM)), slug="ibc")

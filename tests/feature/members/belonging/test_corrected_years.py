@@ -212,7 +212,7 @@ def test_a_member_asks_for_the_price_that_it_read(
     opened = filled_in(another_browser.get(asking, slug=company.slug).select_one(form))
     price = {"band": "any", "price_ore": "20000", "vat_code": "standard", "from_on": YEAR[1]}
     browser.fill("members.tier_prices", price, form="main form:not([action])", id=silver.id)
-    page = another_browser.send(asking, opened, slug=company.slug, expect={302, 422})
+    page = another_browser.send(asking, opened, slug=company.slug, expect=422)
     assert session.scalars(select(TierRequest.price_ore)).all() == []
     assert "since you opened this page" in page.select_one("#tier-error").text
     assert "20,000" in page.main.text

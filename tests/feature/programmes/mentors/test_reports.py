@@ -266,7 +266,7 @@ def test_a_company_confirms_only_the_length_that_it_read(
     opened = filled_in(browser.get("mentors.session", id=met.id).select_one("form[action$=held]"))
     another_browser.sign_in(ola)
     another_browser.fill("mentors.report", {"outcome": "held", "minutes": "180"}, id=met.id)
-    page = browser.send("mentors.confirm", opened, id=met.id, outcome="held", expect={302, 409})
+    page = browser.send("mentors.confirm", opened, id=met.id, outcome="held", expect=409)
     assert (met.minutes, met.company_confirmed_at) == (180, None)
     assert "changed to 180 minutes" in page.main.text
     browser.press("mentors.session", "Yes, we met", id=met.id)
