@@ -22,6 +22,7 @@ from portal.models import (
     Tag,
     organisation_tag,
 )
+from portal.platform.language import in_language, translate
 from portal.search import Document
 from tests import factories
 from tests.bench.seeding.inserts import bulk_insert
@@ -124,7 +125,9 @@ def documents(firms: Firms) -> Iterator[tuple[str, Document]]:
     """Yield what the search keeps of organisations."""
     for n, id in firms:
         facts = f"{town(n)} · sector-{n % SECTORS} in English · {service(n).label}"
+        with in_language("nb"):
+            norwegian = f"{town(n)} · sector-{n % SECTORS} på norsk · {translate(service(n).label)}"
         yield "organisation", Document(
             subject_id=id, language="en", title=name_of(n), text=f"{sentence(n, 3)} {facts}",
-            address=f"/members/company-{n:06}",
+            address=f"/members/company-{n:06}", translated={"nb": norwegian},
         )  # fmt: skip
