@@ -57,8 +57,7 @@ bp = Blueprint("aid", __name__, url_prefix="/aid")
 def warn_of_doubles(organisations: Iterable[Organisation]) -> None:
     """Warn where earlier aid may be that of a place, under another sum or day."""
     if names := doubles.names_with_both({each.id for each in organisations}):
-        shown = names if len(names) <= MOST_NAMED else [*names[:MOST_NAMED], "…"]
-        warning = Sentence(MAY_COUNT_TWICE, {"companies": ", ".join(shown)})
+        warning = Sentence(MAY_COUNT_TWICE, {"companies": list_names(names, most=MOST_NAMED)})
         flash(translate_sentence(warning), "wait")
 
 

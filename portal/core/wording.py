@@ -30,9 +30,11 @@ class Sentence:
     values: Mapping[str, object] = field(default_factory=dict)
 
 
-def list_names(names: Sequence[str], *, total: int | None = None) -> Sentence:
+def list_names(
+    names: Sequence[str], *, total: int | None = None, most: int = MOST_NAMED
+) -> Sentence:
     """Name some of many, and say how many more there are: of those given, or of a `total`."""
-    shown = names[:MOST_NAMED]
+    shown = names[:most]
     more = (len(names) if total is None else total) - len(shown)
     if more <= 0:
         return Sentence(ALL_NAMED, {"names": ", ".join(shown)})

@@ -11,7 +11,7 @@ from portal.models import Application
 from portal.programmes.queries import reviews as queries
 from portal.web.forms.choices import as_optional_id
 from portal.web.forms.fields import MaxLength, Prose, WholeField
-from portal.web.forms.form import BlankForm, Form
+from portal.web.forms.form import BlankForm, Form, SeenFingerprint
 
 
 class ShareOutForm(BlankForm):
@@ -42,7 +42,7 @@ class GiveForm(BlankForm):
 class AgreedForm(Form):
     """The score on which a panel agreed, and why."""
 
-    seen = HiddenField()
+    seen = SeenFingerprint()
     agreed = WholeField(
         _("Agreed score"),
         description=_("From 0 to 100. Left empty, the mean of the reviews counts."),

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, HiddenField, RadioField, SelectField
+from wtforms import BooleanField, RadioField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Optional
 
@@ -24,7 +24,7 @@ from portal.programmes.rules.cohorts import usual_first_day
 from portal.programmes.service.milestones import MilestoneWords
 from portal.web.forms.choices import keep_choice
 from portal.web.forms.fields import DayField, MaxLength, Prose, Trimmed
-from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.form import BlankForm, Edited, Form, SeenFingerprint
 from portal.web.forms.organisations import OrganisationField
 from portal.web.forms.reasons import ReasonInBothLanguages
 
@@ -250,7 +250,7 @@ class EditMilestoneForm(Edited, MilestoneFields):
 class HandInForm(Form):
     """What shows that a milestone is reached."""
 
-    seen = HiddenField()
+    seen = SeenFingerprint()
     evidence = Prose(
         _("What shows that you reached it?"),
         description=_("A few words, a figure, an address that we can look at."),
@@ -270,7 +270,7 @@ class JudgeForm(ReasonInBothLanguages, BlankForm):
     """Whether a milestone counts, and what the company is told."""
 
     reason_field = "note"
-    seen = HiddenField()
+    seen = SeenFingerprint()
     verdict = RadioField(
         _("Is it reached?"),
         choices=[

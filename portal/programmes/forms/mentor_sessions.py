@@ -6,7 +6,7 @@ from uuid import UUID
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, HiddenField, RadioField
+from wtforms import BooleanField, RadioField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, NumberRange, Optional, ValidationError
 
@@ -28,7 +28,7 @@ from portal.programmes.service.mentor_reports import Notes, fingerprint
 from portal.programmes.service.mentor_sessions import Appointment
 from portal.web.forms.choices import as_id
 from portal.web.forms.fields import DayField, Label, MaxLength, Prose, Trimmed
-from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.form import BlankForm, Edited, Form, SeenFingerprint
 from portal.web.forms.times import ClockField, ZonedField
 
 LINE = MaxLength(300)
@@ -280,7 +280,7 @@ class DisputeForm(Edited, BlankForm):
 class PlanAgreedForm(Form):
     """By which day a company reaches what it agreed on with its mentor."""
 
-    seen = HiddenField()
+    seen = SeenFingerprint()
     due_on = DayField(
         _("By which day?"), validators=[InputRequired(_("Choose a day, such as 2026-12-01."))]
     )
@@ -289,5 +289,5 @@ class PlanAgreedForm(Form):
     def about(cls, *subjects: MentorSession, **_kwargs: object) -> Self:
         """Propose four weeks from now."""
         form = cls(data={"due_on": today(now=request_time()) + MILESTONE_NEAR * 4})
-        form.seen.render_kw = {"value": fingerprint(subjects[0])}
+        form.seen.current = fingerprint(subjects[0])
         return form

@@ -97,7 +97,7 @@ def agree_on_score(application: Application, form: AgreedForm) -> ResponseReturn
     """Write down the score on which a panel agreed."""
     if not form.accepted:
         closed = results.why_no_score(application)
-        form.seen.data = results.fingerprint(application)
+        form.seen.current = results.fingerprint(application)
         result = stage_queries.agreed_result(application)
         return form.page(
             "programmes/stages/agree.html", application=application, result=result, closed=closed

@@ -119,7 +119,7 @@ def hand_in(milestone: Milestone, form: HandInForm) -> ResponseReturnValue:
         )
         flash(_("Handed in. The programme team reads it and answers you."))
         return redirect_to_milestone(milestone)
-    form.seen.data = service.fingerprint(milestone)
+    form.seen.current = service.fingerprint(milestone)
     may = MILESTONE.offers("submit", milestone, actor=current_actor())
     return form.page("programmes/cohorts/hand_in.html", milestone=milestone, may=may)
 
@@ -137,7 +137,7 @@ def judge_milestone(milestone: Milestone, form: JudgeForm) -> ResponseReturnValu
         readers = service.people_to_notify(milestone, now=request_time())
         flash_read_by(readers, _("Saved, and the company is told."))
         return redirect_to_milestone(milestone)
-    form.seen.data = service.evidence_fingerprint(milestone)
+    form.seen.current = service.evidence_fingerprint(milestone)
     may = MILESTONE.offers("achieve", milestone, actor=current_actor())
     return form.page("programmes/cohorts/judge.html", milestone=milestone, may=may)
 

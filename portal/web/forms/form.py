@@ -227,7 +227,7 @@ class SeenVersion(EditedVersion):
 
 
 class SeenFingerprint(DisplayValue, HiddenField):  # type: ignore[misc]  # WTForms has no type hints
-    """What somebody read on another page before they came to this form."""
+    """What somebody had read when they opened a form; `current` is what holds now."""
 
     current = ""
 

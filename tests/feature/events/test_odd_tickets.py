@@ -72,18 +72,24 @@ def test_a_refused_approval_of_several_says_whom_it_is_about(browser, make):
     assert f"Nobody was approved, because {asking.name} could not be." in page.text
 
 
-def test_the_team_fills_a_vacant_place_that_stayed_behind_in_a_merge(app, browser, session, make):
+def vacate_after_merge(app, browser, session, make, state):
     ticket = make.ticket(make.Event(max_per_organisation=1), 9)
     kept, merged = make.Organisation(), make.Organisation()
     boss, kari = make.colleague(kept), make.colleague(merged, "member")
     role = make.Affiliation(person=kari, organisation=kept, role="member")
     make.delegate(ticket, organisation=kept)
-    place = make.delegate(ticket, organisation=merged, person=kari, email=kari.email)
+    place = make.delegate(ticket, state, organisation=merged, person=kari, email=kari.email)
     merge_organisations(app, session, make, kept, merged)
     browser.sign_in(boss)
     browser.fill("members.end_affiliation", slug=kept.slug, id=role.id)
     letters = select(OutgoingMail.text).filter_by(recipient=boss.email)
     text = session.scalars(letters.where(OutgoingMail.subject.contains("instead?"))).one()
+    assert place.organisation is merged
+    return place, text
+
+
+def test_the_team_fills_a_vacant_place_that_stayed_behind_in_a_merge(app, browser, session, make):
+    place, text = vacate_after_merge(app, browser, session, make, "confirmed")
     link = next(word for word in text.split() if "/events/" in word)
     browser.open("GET", link[link.index("/events/") :])
     assert "only the event team can change it" in " ".join(text.split())
@@ -93,16 +99,5 @@ def test_the_team_fills_a_vacant_place_that_stayed_behind_in_a_merge(app, browse
 
 
 def test_a_vacant_offer_that_stayed_behind_says_when_it_ends(app, browser, session, make):
-    ticket = make.ticket(make.Event(max_per_organisation=1), 9)
-    kept, merged = make.Organisation(), make.Organisation()
-    boss, kari = make.colleague(kept), make.colleague(merged, "member")
-    role = make.Affiliation(person=kari, organisation=kept, role="member")
-    make.delegate(ticket, organisation=kept)
-    place = make.delegate(ticket, "offered", organisation=merged, person=kari, email=kari.email)
-    merge_organisations(app, session, make, kept, merged)
-    browser.sign_in(boss)
-    browser.fill("members.end_affiliation", slug=kept.slug, id=role.id)
-    letters = select(OutgoingMail.text).filter_by(recipient=boss.email)
-    text = session.scalars(letters.where(OutgoingMail.subject.contains("instead?"))).one()
-    assert place.organisation is merged
+    _place, text = vacate_after_merge(app, browser, session, make, "offered")
     assert "A place is held for you until" in " ".join(text.split())

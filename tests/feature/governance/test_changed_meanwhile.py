@@ -124,30 +124,21 @@ def test_who_left_the_board_but_sits_in_a_group_reads_no_resolution(office, sess
 
 
 @pytest.mark.parametrize("way", ["governance.adopt_strategy", "governance.adopt_first_strategy"])
-def test_a_draft_that_changed_is_read_before_it_is_adopted(office, another_browser, make, way):
+@pytest.mark.parametrize("forgets_answer", [False, True])
+def test_a_draft_that_changed_is_read_before_it_is_adopted(
+    office, another_browser, make, way, forgets_answer
+):
     strategy, form = draft(make, "Growth"), "main form[method=post]"
     action = make.StrategyAction(aim=strategy.aims[0], owner=make.staff("editor"), position=1)
     resolution = make.Resolution(decided_on=days(0).date())
     opened = filled_in(office.get(way, id=strategy.id).select_one(form))
     another_browser.sign_in(make.staff("membership"))
     another_browser.fill("governance.edit_strategy_action", {"title_en": "Sell it"}, id=action.id)
+    if forgets_answer:
+        opened = filled_in(office.send(way, opened, id=strategy.id, expect=422).select_one(form))
     answers = {"resolution_id": resolution.id, "decided_on": "2024-05-02"}
     page = office.send(way, opened | answers, id=strategy.id, expect=422)
     assert strategy.state == "draft"
     assert "The draft was changed since you opened this page." in page.main.text
     office.send(way, filled_in(page.select_one(form)), id=strategy.id)
     assert strategy.state == "adopted"
-
-
-@pytest.mark.parametrize("way", ["governance.adopt_strategy", "governance.adopt_first_strategy"])
-def test_a_forgotten_answer_hides_no_change_of_the_draft(office, another_browser, make, way):
-    strategy, form = draft(make, "Growth"), "main form[method=post]"
-    action = make.StrategyAction(aim=strategy.aims[0], owner=make.staff("editor"), position=1)
-    resolution = make.Resolution(decided_on=days(0).date())
-    opened = filled_in(office.get(way, id=strategy.id).select_one(form))
-    another_browser.sign_in(make.staff("membership"))
-    another_browser.fill("governance.edit_strategy_action", {"title_en": "Sell it"}, id=action.id)
-    again = filled_in(office.send(way, opened, id=strategy.id, expect=422).select_one(form))
-    answers = {"resolution_id": resolution.id, "decided_on": "2024-05-02"}
-    office.send(way, again | answers, id=strategy.id, expect=422)
-    assert strategy.state == "draft"

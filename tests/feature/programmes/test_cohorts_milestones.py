@@ -413,6 +413,8 @@ def test_what_was_handed_in_anew_is_read_before_it_is_judged(
     another_browser.sign_in(founder)
     another_browser.fill("programmes.hand_in", {"evidence": "The signed contract."}, id=id)
     page = browser.send(judge, opened | more, id=id, expect=422)
+    incomplete = browser.send(judge, opened, id=id, expect=422)
+    browser.send(judge, filled_in(incomplete.main.form) | more, id=id, expect=422)
     assert milestone.state is MilestoneState.SUBMITTED
     assert "The signed contract." in page.text
     browser.send(judge, filled_in(page.main.form) | {"verdict": "achieved", "note": ""}, id=id)
