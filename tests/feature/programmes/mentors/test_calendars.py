@@ -69,3 +69,16 @@ def test_one_entry_can_be_saved(browser, make, mentor, place, founder):
     browser.sign_in(founder)
     browser.get("mentors.session_calendar", id=booked.id)
     assert b"BEGIN:VEVENT" in browser.response.data
+
+
+def test_the_page_of_the_address_says_that_topics_can_be_read_by_it(browser, free, place, founder):
+    browser.sign_in(founder)
+    browser.fill("mentors.book", {"topic": "Cash ends in May"}, id=free.id)
+    before = browser.get("events.own_calendar")
+    after = browser.send("events.own_calendar", expect=200)
+    token = after.select_one("code.address").text.rsplit("/", 1)[1].removesuffix(".ics")
+    browser.sign_out()
+    browser.get("events.calendar_feed", token=token)
+    assert b"Cash ends in May" in browser.response.data
+    for page in (before, after):
+        assert "what each time with a mentor is about" in page.text
