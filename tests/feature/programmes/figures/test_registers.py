@@ -6,7 +6,14 @@ import pytest
 from sqlalchemy import select
 
 from portal.core import clock
-from portal.models import CompanyFate, FigureRequest, FigureRequestState, FigureSource, FigureValue
+from portal.models import (
+    ApplicationState,
+    CompanyFate,
+    FigureRequest,
+    FigureRequestState,
+    FigureSource,
+    FigureValue,
+)
 from portal.programmes.queries import figure_requests
 from tests.feature.programmes.figures.request_steps import accounts, newest_link, record, told
 from tests.feature.programmes.records import mails
@@ -266,3 +273,25 @@ def test_figures_of_a_day_stay_when_the_company_closes_later(
         run_jobs()
     fates = session.scalars(select(FigureRequest.fate).order_by(FigureRequest.as_of)).all()
     assert fates == [None, CompanyFate.CLOSED]
+
+
+@pytest.mark.parametrize("takes_back", [False, True])
+def test_an_applicant_who_was_not_reached_is_looked_up_only_while_it_agrees(
+    browser, make, session, later, run_jobs, cohort, company, founder, team, takes_back
+):
+    application = make.Application(
+        call=make.Call(programme=cohort.programme, cohort=cohort), organisation=company, sent=True,
+        state=ApplicationState.UNSUCCESSFUL, lead_id=founder.id, figures_agreed_at=clock.now(),
+    )  # fmt: skip
+    later(2027, 3, 3)
+    run_jobs()
+    request = session.scalars(select(FigureRequest)).one()
+    browser.sign_in(team, now=clock.now())
+    learned = {"fate": "unreachable", "source_note": "By telephone"}
+    browser.fill("programmes.enter_figures", learned, id=request.id)
+    if takes_back:
+        browser.sign_in(founder, now=clock.now())
+        browser.send("programmes.take_back_figures", id=application.id)
+    session.add(record(company, clock.now()))
+    run_jobs()
+    assert told(session) == ([] if takes_back else [("employees", 1, 1200, "register")])
