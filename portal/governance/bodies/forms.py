@@ -130,7 +130,11 @@ class BodyForm(Form):
     )
 
     def validate_joining(self, field: Field) -> None:
-        """Refuse a body that members may join but cannot find."""
+        """Refuse an open board, and a body that members may join but cannot find."""
+        if field.data is BodyJoining.OPEN and self.kind.data in policy.BOARDS:
+            raise ValidationError(
+                _("Only a working group or a committee can be open to every member.")
+            )
         takes_members = field.data is not BodyJoining.APPOINTED
         is_hidden = self.audience.data is GovernanceAudience.BODY
         if takes_members and is_hidden and self.kind.data is not BodyKind.ASSEMBLY:

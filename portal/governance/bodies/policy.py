@@ -13,6 +13,8 @@ from portal.models import (
 
 #: Bodies whose own chair gives seats; those of the others are given by the office.
 GROUPS = (BodyKind.WORKING_GROUP, BodyKind.COMMITTEE)
+#: Bodies in which members may ask for a seat, but never take one themselves.
+BOARDS = (BodyKind.BOARD, BodyKind.ADVISORY_BOARD)
 
 
 def office(actor: Actor) -> bool:
@@ -37,6 +39,8 @@ def writes(actor: Actor, body: Body) -> bool:
 
 def asks(actor: Actor, body: Body) -> bool:
     """People of members who have no seat in a body that takes them."""
+    if body.joining is BodyJoining.OPEN and body.kind in BOARDS:
+        return False
     takes_members = body.joining is not BodyJoining.APPOINTED and body.kind is not BodyKind.ASSEMBLY
     joins = takes_members and body.dissolved_on is None
     return joins and actor.verified and bool(actor.standings) and body.id not in actor.body_ids

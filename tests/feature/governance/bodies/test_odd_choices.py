@@ -46,6 +46,24 @@ def test_a_group_to_join_is_one_that_members_find(office):
     assert "only what they can read about" in page.select_one("#joining-error").text
 
 
+@pytest.mark.parametrize("kind", ["board", "advisory_board"])
+def test_a_board_cannot_be_open_to_join(office, make, kind):
+    terms = {"kind": kind, "name_en": "Board", "joining": "open"}
+    page = office.fill("governance.make_body", terms, expect=422)
+    assert "Only a working group or a committee" in page.select_one("#joining-error").text
+    group = make.Body(joining=BodyJoining.OPEN, **GROUP)
+    office.fill("governance.edit_body", {"kind": kind}, slug=group.slug, expect=422)
+
+
+@pytest.mark.parametrize(
+    ("kind", "status"), [("board", 403), ("advisory_board", 403), ("committee", 302)]
+)
+def test_members_seat_themselves_only_in_a_group(browser, make, member, kind, status):
+    body = make.Body(kind=BodyKind(kind), joining=BodyJoining.OPEN, audience="members")
+    browser.sign_in(member)
+    browser.send("governance.join_body", slug=body.slug, expect=status)
+
+
 def test_nobody_joins_the_assembly(office, session):
     assembly = {"kind": "assembly", "name_en": "Assembly", "joining": "open", "rivals": "y"}
     office.fill("governance.make_body", assembly)
