@@ -9,6 +9,7 @@ from sqlalchemy import exists, or_, select
 from portal.core.errors import Mistake
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
+from portal.governance.bodies.rules import is_past
 from portal.models import BodySeat, Page, PageRevision, WrittenAnswer, WrittenState
 
 #: What editors call the page.
@@ -54,12 +55,12 @@ def keep_accepted_rules(seat: BodySeat, *, now: datetime) -> None:
     has_answered = exists().where(
         WrittenAnswer.seat_id == BodySeat.id, WrittenAnswer.procedure.has(state=WrittenState.OPEN)
     )
+    sits_on = BodySeat.ends_at.between(min(now, seat.starts_at), seat.starts_at)
     own = select(BodySeat).where(
         BodySeat.body_id == seat.body_id,
         BodySeat.person_id == seat.person_id,
         BodySeat.rules_id.is_not(None),
-        BodySeat.ends_at <= seat.starts_at,
-        or_(BodySeat.ends_at >= min(now, seat.starts_at), has_answered),
+        sits_on if is_past(seat, now=now) else or_(sits_on, has_answered),
     )
     if earlier := db.session.scalar(own.order_by(BodySeat.rules_accepted_at.desc()).limit(1)):
         seat.rules_id, seat.rules_accepted_at = earlier.rules_id, earlier.rules_accepted_at

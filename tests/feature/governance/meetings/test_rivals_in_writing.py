@@ -34,6 +34,23 @@ def test_an_answer_counts_when_the_seat_is_given_anew(
     assert asked.resolution.outcome == "rejected"
 
 
+def test_an_answer_counts_when_the_seat_is_handed_back_from_its_first_day(
+    app, at, browser, session, make, board, elect, accepted
+):
+    kari, per = elect("Kari Lie", **accepted), elect("Per Dahl", starts_at=days(-20), **accepted)
+    asked, wrong = make.WrittenProcedure(body=board, closes_at=days(3)), make.Person()
+    answer(browser, kari.person, asked, "yes")
+    answer(browser, per.person, asked, "no")
+    browser.sign_in(make.staff("membership"))
+    first = {"starts_on": str(day_of(per.starts_at, "Europe/Oslo"))}
+    browser.fill("governance.hand_on_seat", first | {"email": wrong.email}, id=per.id)
+    slip = session.scalars(select(BodySeat).filter_by(person_id=wrong.id)).one()
+    browser.fill("governance.hand_on_seat", first | {"email": per.person.email}, id=slip.id)
+    close(app, at)
+    session.expire_all()
+    assert asked.resolution.outcome == "rejected"
+
+
 def test_who_comes_back_later_accepts_the_rules_anew(browser, session, make, elect, accepted):
     per = elect("Per Dahl", starts_at=days(-90), ends_at=days(-30), **accepted)
     browser.sign_in(make.staff("membership"))
