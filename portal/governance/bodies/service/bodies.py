@@ -32,7 +32,7 @@ from portal.models import (
     WrittenProcedure,
     WrittenState,
 )
-from portal.platform import audit, cluster, mail
+from portal.platform import audit, cluster, mail, signals
 from portal.platform.locks import lock
 from portal.platform.versions import require_version
 
@@ -144,8 +144,8 @@ def edit_body(
     occupied = len([seat for seat in seats if seat.starts_at <= now and rules.takes_room(seat)])
     if terms.size is not None and terms.size < occupied:
         raise Mistake("size", Sentence(TAKEN, {"number": occupied}))
-    became_rivals = terms.rivals and not body.rivals
-    if became_rivals:
+    changes_rivals = terms.rivals != body.rivals
+    if changes_rivals and terms.rivals:
         require_no_open_proposal(body)
     if terms.quorum_percent != body.quorum_percent:
         keep_former_quorum(body, now=now)
@@ -153,11 +153,19 @@ def edit_body(
         forget_former_quorum(body)
     for name, value in asdict(terms).items():
         setattr(body, name, value)
-    if became_rivals:
-        competition.write_first_rules(now=now)
-        owed = first_terms(seat for seat in seats if not seat.rules_id)
-        mail.queue_to_notified(*map(mails.rules_to_accept, owed))
+    if changes_rivals:
+        announce_rules(body, [seat for seat in seats if not seat.rules_id], now=now)
     audit.record(BodyAction.EDITED, body, actor=actor, now=now)
+
+
+def announce_rules(body: Body, unaccepted: list[BodySeat], *, now: datetime) -> None:
+    """Ask for the rules on competition; if they are dropped, call those whose seats now count."""
+    if body.rivals:
+        competition.write_first_rules(now=now)
+        mail.queue_to_notified(*map(mails.rules_to_accept, first_terms(unaccepted)))
+    else:
+        for seat in unaccepted:
+            signals.send(signals.SEAT_GIVEN, seat, now=now)
 
 
 def keep_former_quorum(body: Body, *, now: datetime) -> None:

@@ -56,3 +56,12 @@ def test_who_comes_back_later_accepts_the_rules_anew(browser, session, make, ele
     browser.sign_in(make.staff("membership"))
     browser.fill("governance.appoint", {"email": per.person.email}, slug="styret")
     assert session.scalars(select(BodySeat).filter_by(ends_at=None)).one().rules_id is None
+
+
+def test_who_gets_a_vote_when_the_rules_are_dropped_is_asked(
+    office, make, board, elect, accepted, per, mails
+):
+    elect("Kari Lie", **accepted)
+    make.WrittenProcedure(body=board, closes_at=days(3))
+    office.fill("governance.edit_body", {"rivals": ""}, slug="styret")
+    assert [each.person_id for each in mails() if "Answer by" in each.subject] == [per.id]
