@@ -156,7 +156,8 @@ def word_of(side: SessionSide) -> Enum:
 class MentorSession(Row):
     """A time with a mentor: an office hour that is free until a company books it, or their own.
 
-    A booked time that was an office hour is open to others when a company cancels it.
+    A booked time that was an office hour is open to others when a company cancels it, unless it
+    `has_own_place`: a place that was changed for this company may be its address.
 
     Both sides say what became of it; `absent` is who did not come. Where they differ, what was said
     first stands, confirmed by that side alone, until they agree or staff say what counts, and for
@@ -185,6 +186,7 @@ class MentorSession(Row):
     place: Mapped[str] = mapped_column(default="")
     state: Mapped[SessionState]
     is_office_hour: Mapped[bool] = mapped_column(default=False)
+    has_own_place: Mapped[bool] = mapped_column(default=False)
     topic: Mapped[str] = mapped_column(default="")
     booked_by_id: Mapped[UUID | None] = mapped_column(ForeignKey("person.id"))
     mentor_confirmed_at: Mapped[datetime | None]
@@ -206,6 +208,11 @@ class MentorSession(Row):
     def ends_at(self) -> datetime:
         """When it is over."""
         return self.starts_at + timedelta(minutes=self.minutes)
+
+    @property
+    def can_reopen(self) -> bool:
+        """Whether another company may have it once it is cancelled."""
+        return self.is_office_hour and not self.has_own_place
 
     @property
     def is_disputed(self) -> bool:

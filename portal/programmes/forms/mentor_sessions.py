@@ -185,13 +185,13 @@ class CancelSessionForm(BlankForm):
         """Ask the mentor whether the time stays open; what a company gives back does."""
         session: MentorSession = subjects[0]
         form = cls()
-        if not session.is_office_hour or not policy.hosts(current_actor(), session):
+        if not session.can_reopen or not policy.hosts(current_actor(), session):
             del form.reopen
         return form
 
     def reopens(self, session: MentorSession) -> bool:
         """Tell whether the time is open to others again."""
-        return bool(self.reopen.data) if "reopen" in self else session.is_office_hour
+        return bool(self.reopen.data) if "reopen" in self else session.can_reopen
 
 
 class ReportForm(Form):

@@ -253,8 +253,8 @@ def move(
         for name in changed:
             setattr(session, name, getattr(when, name))
         session.changed_at = now
-        if "place" in changed:  # it may be the address of this company
-            session.is_office_hour = False
+        if "place" in changed:
+            session.has_own_place = True
         require_free_both(session, participation.organisation_id)
     remove_overlapping_hours(session, actor=actor, now=now)
     record(MentorAction.MOVED, session, actor=actor, now=now)
@@ -366,7 +366,7 @@ def booked_times_follow(organisation_id: UUID, *, now: datetime) -> Iterator[Non
 
 def give_back(session: MentorSession, *, actor: Actor, now: datetime) -> None:
     """Cancel a time that a company cannot use any more, and leave it to others if it was open."""
-    reopen = session.is_office_hour and session.mentor.ended_on is None
+    reopen = session.can_reopen and session.mentor.ended_on is None
     cancel(session, reason="", reopen=reopen, actor=actor, now=now)
 
 

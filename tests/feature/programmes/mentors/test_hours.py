@@ -453,6 +453,10 @@ def test_a_time_that_was_moved_for_one_company_is_not_opened_to_others(
     browser.fill("mentors.cancel", {"reason": "We are ill."}, id=hour.id)
     browser.sign_in(make.colleague(other.organisation))
     assert "door code" not in browser.get("mentors.mentor", id=mentor.id).main.text
+    late = browser.send("mentors.book", {"topic": "Export"}, id=hour.id, expect=422).main.text
+    assert "not free any more" in late
+    assert "Export" in late
+    assert "door code" not in late
 
 
 def test_a_mentor_sees_a_booking_behind_many_free_hours(browser, make, mentor, place, founder, ola):
