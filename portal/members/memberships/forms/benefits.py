@@ -17,7 +17,7 @@ from portal.platform import cluster
 from portal.platform.auth.who import request_time
 from portal.platform.language import localized_text
 from portal.web.forms.fields import NewKey, WholeField
-from portal.web.forms.form import Form
+from portal.web.forms.form import EditedVersion, Form
 from portal.web.forms.words import WordField, choices
 
 WRITE_NUMBER = _("Write a number.")
@@ -26,6 +26,7 @@ WRITE_NUMBER = _("Write a number.")
 class BenefitForm(Form):
     """What a tier promises."""
 
+    edited_version = EditedVersion()
     key = line_field(
         _("Key"),
         InputRequired(_("Write a key.")),
@@ -57,8 +58,9 @@ class BenefitForm(Form):
     def about(cls, subject: MembershipTier | Benefit) -> Self:
         """Fill in what is kept of a benefit; its key stays."""
         if isinstance(subject, MembershipTier):
-            return cls()
-        form = cls(obj=subject, withdrawn=subject.withdrawn_on is not None)
+            return cls(edited_version=0)
+        withdrawn = subject.withdrawn_on is not None
+        form = cls(obj=subject, withdrawn=withdrawn, edited_version=subject.version)
         form.key.render_kw = {"readonly": True}
         return form
 

@@ -136,6 +136,7 @@ class SuspendForm(Form):
 class TierForm(Form):
     """A kind of membership."""
 
+    edited_version = EditedVersion()
     code = line_field(
         _("Code"),
         InputRequired(_("Write a code.")),
@@ -184,7 +185,7 @@ class TierForm(Form):
     @classmethod
     def about(cls, tier: MembershipTier | None = None) -> Self:
         """Fill in what is kept; a code that was given once stays."""
-        form = cls(obj=tier)
+        form = cls(obj=tier, edited_version=tier.version if tier else 0)
         if tier:
             form.code.render_kw = {"readonly": True}
         return form

@@ -24,7 +24,7 @@ from portal.platform import cluster
 from portal.platform.auth.who import request_time
 from portal.platform.language import localized_text
 from portal.web.forms.fields import WholeField
-from portal.web.forms.form import BlankForm, Form
+from portal.web.forms.form import BlankForm, EditedVersion, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.words import WordField, choices
 
@@ -111,6 +111,7 @@ class ExcludeForm(ReasonInBothLanguages):
 class TermsForm(Form):
     """What the statutes say of membership."""
 
+    edited_version = EditedVersion()
     grace_days = WholeField(
         _("Days of grace"),
         [InputRequired(WRITE_NUMBER), NumberRange(min=0, max=365)],
@@ -147,7 +148,8 @@ class TermsForm(Form):
     @classmethod
     def about(cls, *_subjects: object) -> Self:
         """Show the terms that hold."""
-        return cls(obj=terms_queries.terms())
+        row = terms_queries.terms()
+        return cls(obj=row, edited_version=row.version or 0)  # the defaults have no version
 
     def terms(self) -> Terms:
         """Return the answers as the service takes them."""

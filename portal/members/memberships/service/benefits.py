@@ -28,6 +28,7 @@ from portal.models import (
 from portal.platform import audit, cluster
 from portal.platform.audit import About
 from portal.platform.signals import GivenHelp
+from portal.platform.versions import require_version
 
 TAKEN = Sentence(N_("This kind of membership has a benefit with this key already."))
 NOT_PROMISED = Sentence(N_("The kind of membership of that day does not bring this benefit."))
@@ -86,13 +87,23 @@ def add_benefit(
 
 
 def change_benefit(
-    benefit: Benefit, promise: BenefitTerms, *, withdrawn: bool, actor: Actor, now: datetime
+    benefit: Benefit,
+    promise: BenefitTerms,
+    *,
+    withdrawn: bool,
+    version: int | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> None:
     """Change what a benefit is, withdraw it, or promise it again. Its key stays."""
     require_membership_staff(actor=actor)
+    was_withdrawn = benefit.withdrawn_on is not None
+    if version is not None:
+        theirs = {name: getattr(benefit, name) for name in asdict(promise)}
+        require_version(benefit, version, theirs=theirs | {"withdrawn": was_withdrawn})
     for name, value in asdict(promise).items():
         setattr(benefit, name, value)
-    if withdrawn != (benefit.withdrawn_on is not None):
+    if withdrawn != was_withdrawn:
         benefit.withdrawn_on = cluster.today(now=now) if withdrawn else None
     about = About(details=audit.in_both("title", Bilingual.of(promise, "label")))
     audit.record(MembershipAction.BENEFIT_CHANGED, benefit, actor=actor, now=now, about=about)

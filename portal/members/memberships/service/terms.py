@@ -11,6 +11,7 @@ from portal.members.accounts import policy
 from portal.members.memberships.audit_actions import MembershipAction
 from portal.models import Actor, MembershipTerms, ResignationTakes, VotesCounted
 from portal.platform import audit, cluster
+from portal.platform.versions import require_version
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -25,7 +26,9 @@ class Terms:
     outside_deputies: bool = False
 
 
-def save_terms(terms: Terms, *, actor: Actor, now: datetime) -> MembershipTerms:
+def save_terms(
+    terms: Terms, *, version: int | None = None, actor: Actor, now: datetime
+) -> MembershipTerms:
     """Save the terms of membership. They hold at once, for every membership."""
     if not policy.membership_staff(actor):
         raise NotAllowed
@@ -33,6 +36,8 @@ def save_terms(terms: Terms, *, actor: Actor, now: datetime) -> MembershipTerms:
     if row is None:
         row = MembershipTerms(created_at=now)
         db.session.add(row)
+    elif version is not None:
+        require_version(row, version, theirs={name: getattr(row, name) for name in asdict(terms)})
     for name, value in asdict(terms).items():
         setattr(row, name, value)
     audit.record(MembershipAction.TERMS_CHANGED, row, actor=actor, now=now)

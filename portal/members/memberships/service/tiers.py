@@ -12,6 +12,7 @@ from portal.members.audit_actions import MemberAction
 from portal.members.memberships.service.memberships import require_membership_staff
 from portal.models import Actor, MembershipTier, MembershipYear
 from portal.platform import audit
+from portal.platform.versions import require_version
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -33,6 +34,7 @@ def save_tier(
     rank: int,
     open_to_apply: bool = True,
     terms: TierTerms | None = None,
+    version: int | None = None,
     actor: Actor,
     now: datetime,
 ) -> MembershipTier:
@@ -49,6 +51,9 @@ def save_tier(
             raise Mistake("code", Sentence(N_("There is a kind with this code already.")))
         tier = MembershipTier(code=code, two_approve=any_takes_two())
         db.session.add(tier)
+    elif version is not None:
+        edited = ("name_en", "name_nb", "rank", "open_to_apply", *asdict(TierTerms()))
+        require_version(tier, version, theirs={name: getattr(tier, name) for name in edited})
     tier.name_en, tier.name_nb = names
     tier.rank, tier.open_to_apply = rank, open_to_apply
     for name, value in asdict(terms).items() if terms else ():

@@ -47,6 +47,7 @@ def edit_benefit(benefit: Benefit, form: BenefitForm) -> ResponseReturnValue:
         benefit,
         form.promise(),
         withdrawn=form.withdrawn.data,
+        version=form.edited_version.data,
         actor=current_actor(),
         now=request_time(),
     )

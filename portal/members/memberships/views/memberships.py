@@ -55,6 +55,7 @@ def save_tier(form: TierForm, tier: MembershipTier | None) -> None:
         rank=form.rank.data,
         open_to_apply=form.open_to_apply.data,
         terms=form.terms(),
+        version=form.edited_version.data,
         actor=current_actor(),
         now=request_time(),
     )

@@ -31,7 +31,8 @@ def membership_terms(form: TermsForm) -> ResponseReturnValue:
     if not form.accepted:
         assembly = terms_queries.assembly_without_minutes(now=request_time())
         return form.page("members/memberships/terms.html", assembly=assembly)
-    terms_service.save_terms(form.terms(), actor=current_actor(), now=request_time())
+    version, actor = form.edited_version.data, current_actor()
+    terms_service.save_terms(form.terms(), version=version, actor=actor, now=request_time())
     flash(_("Saved. It holds from now on, for every membership."))
     return redirect(url_for(".membership_terms"))
 

@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import func, select
 
 from portal.models import Benefit, BenefitUse, BenefitYear, EndReason
-from tests.support.browser import filled_in
+from tests.support.browser import data_to_submit, filled_in
 
 YEAR = ("2026-01-01", "2027-01-01")
 
@@ -149,3 +149,31 @@ def test_what_the_kind_of_last_month_brought_is_still_noted(browser, session, ma
     in_may = {"benefit": str(stand.id), "used_on": "2026-05-18"}
     browser.fill("members.use_benefit", in_may, slug=slug)
     assert used(session, stand) == 1
+
+
+@pytest.mark.parametrize(
+    ("page", "theirs", "mine"),
+    [
+        ("members.edit_tier", "votes", "rank"),
+        ("members.edit_benefit", "quantity", "rank"),
+        ("members.membership_terms", "grace_days", "notice_months"),
+    ],
+)
+def test_an_older_form_shows_what_a_colleague_saved_before_it_replaces_that(
+    browser, another_browser, make, gold, page, theirs, mine
+):
+    rows = {"members.edit_tier": gold, "members.edit_benefit": make.Benefit(tier=gold)}
+    where = {"id": rows[page].id} if page in rows else {}
+    browser.sign_in(make.staff("membership"))
+    another_browser.sign_in(make.staff("membership"))
+
+    def saved():
+        return data_to_submit(browser.get(page, **where).select_one("main form"))
+
+    older = saved() | {mine: "9"}
+    another_browser.fill(page, {theirs: "7"}, **where)
+    clash = browser.send(page, older, expect=409, **where)
+    assert "7" in clash.select_one(f"#{theirs}").find_next(class_="theirs").text
+    assert saved()[theirs] == "7"
+    browser.send(page, data_to_submit(clash.select_one("main form")), **where)
+    assert saved()[mine] == "9"
