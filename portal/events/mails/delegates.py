@@ -13,6 +13,7 @@ from portal.events.mails.letters import (
     entry_for,
     name_contact,
     reader,
+    stayed_behind,
     to_both,
     to_delegate,
     to_holder,
@@ -224,6 +225,16 @@ def substitute_letters(delegate: Delegate) -> list[Letter]:
     return [to_delegate(delegate, words, values=about(delegate))]
 
 
+def ask_representative(
+    delegate: Delegate, person: Person, words: LetterTemplate, **more: object
+) -> Letter:
+    """Ask for something to be done with a vacant place; through the team, if it stayed behind."""
+    if stayed_behind(delegate):
+        words = replace(words, paragraphs=(*words.paragraphs, STAYED_BEHIND))
+        more["contact"] = name_contact(delegate.event)
+    return to_representative(delegate, person, words, **more)
+
+
 def vacancy_letter(delegate: Delegate, person: Person) -> Letter:
     """Tell somebody who binds an organisation that one of its delegates has left it.
 
@@ -237,12 +248,10 @@ def vacancy_letter(delegate: Delegate, person: Person) -> Letter:
         advice = N_("A place is held for you until %(until)s. Accept it and give it to a colleague,"
                     " or decline it.")  # fmt: skip
     words = LetterTemplate(N_("Who comes to “%(event)s” instead?"), (opening, advice))
-    if delegate.organisation and delegate.organisation.merged_into_id:  # they cannot open it
+    if stayed_behind(delegate):
         held = [HELD_UNTIL] if delegate.state is DelegateState.OFFERED else []
-        words = replace(words, paragraphs=(opening, *held, STAYED_BEHIND))
-        letter = to_representative(delegate, person, words, contact=name_contact(delegate.event))
-        return replace(letter, button=(OPEN_EVENT, mail.link(f"/events/{delegate.event.slug}")))
-    return to_representative(delegate, person, words)
+        words = replace(words, paragraphs=(opening, *held))
+    return ask_representative(delegate, person, words)
 
 
 def vacant_place_offered(delegate: Delegate, person: Person) -> Letter:
@@ -252,7 +261,7 @@ def vacant_place_offered(delegate: Delegate, person: Person) -> Letter:
         (N_("A place at “%(event)s” is free until %(until)s for somebody who has left"
             " %(organisation)s. Accept it and give it to a colleague, or decline it."),),
     )  # fmt: skip
-    return to_representative(delegate, person, words)
+    return ask_representative(delegate, person, words)
 
 
 def vacant_place_moved(delegate: Delegate, person: Person) -> Letter:
@@ -268,7 +277,7 @@ def vacant_place_moved(delegate: Delegate, person: Person) -> Letter:
         ),
     )  # fmt: skip
     reason = delegate.event.quote_reason(delegate.event.move_reason)
-    return to_representative(delegate, person, words, reason=reason)
+    return ask_representative(delegate, person, words, reason=reason)
 
 
 def vacant_place_cancelled(delegate: Delegate, person: Person) -> Letter:

@@ -185,16 +185,24 @@ def to_coordinator(
     return [letter]
 
 
+def stayed_behind(delegate: Delegate) -> bool:
+    """Tell whether a place stayed with a duplicate, where the kept organisation cannot open it."""
+    return bool(delegate.organisation and delegate.organisation.merged_into_id)
+
+
 def to_representative(
     delegate: Delegate, person: Person, words: LetterTemplate, **more: object
 ) -> Letter:
     """Write of a place to somebody who binds the organisation that has it."""
     values = about(delegate, **more)
+    button = (OPEN, mail.link(f"/events/delegates/{delegate.id}"))
+    if stayed_behind(delegate):
+        button = (OPEN_EVENT, mail.link(f"/events/{delegate.event.slug}"))
     return Letter(
         **mail.to(person),
         subject=Sentence(words.subject, values),
         paragraphs=tuple(Sentence(text, values) for text in words.paragraphs),
-        button=(OPEN, mail.link(f"/events/delegates/{delegate.id}")),
+        button=button,
         why=Sentence(N_("You get this because you may act for %(organisation)s."), values),
     )
 

@@ -72,9 +72,9 @@ def people_for_vacancy(delegate: Delegate, *, now: datetime) -> Sequence[Person]
 
     Whoever of them registered the holder is told as a coordinator.
     """
-    if not (delegate.organisation_id and is_given_up(delegate)):
+    if not (is_given_up(delegate) and (company := delegate.organisation)):
         return []
-    people = people_who_bind(delegate.organisation_id, now=now)
+    people = people_who_bind(company.merged_into_id or company.id, now=now)
     return [each for each in people if each.id != delegate.registration.registered_by_id]
 
 

@@ -4,6 +4,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import OutgoingMail
+from portal.platform import jobs
 from tests.feature.governance.merges import merge_organisations
 
 
@@ -101,3 +102,35 @@ def test_the_team_fills_a_vacant_place_that_stayed_behind_in_a_merge(app, browse
 def test_a_vacant_offer_that_stayed_behind_says_when_it_ends(app, browser, session, make):
     _place, text = vacate_after_merge(app, browser, session, make, "offered")
     assert "A place is held for you until" in " ".join(text.split())
+
+
+@pytest.mark.parametrize(
+    ("state", "deed", "subject"),
+    [
+        ("confirmed", "move_event", "has moved"),
+        ("confirmed", "cancel_event", "is cancelled"),
+        ("confirmed", "cancel", "is cancelled"),
+        ("requested", "reject", "cannot come"),
+        ("waitlisted", "offer", "It is your turn"),
+    ],
+)
+def test_who_was_asked_hears_what_becomes_of_a_place_that_stayed_behind(
+    app, browser, another_browser, session, make, state, deed, subject
+):
+    place, question = vacate_after_merge(app, browser, session, make, state)
+    asked = session.scalars(select(OutgoingMail.recipient).filter_by(text=question)).one()
+    another_browser.sign_in(make.staff("events"))
+    if deed == "offer":
+        place.event.promotion_paused = True
+        another_browser.send("events.offer", id=place.id)
+    else:
+        where = {"slug": place.event.slug} if deed.endswith("event") else {"id": place.id}
+        another_browser.fill(f"events.{deed}", {"place": "Voss", "reason": "No hall."}, **where)
+    session.commit()
+    with app.test_request_context():
+        jobs.drain()
+    letters = select(OutgoingMail.text).filter_by(recipient=asked)
+    words = session.scalars(letters.where(OutgoingMail.subject.contains(subject))).one().split()
+    assert ("only the event team" in " ".join(words)) == (deed in {"move_event", "offer"})
+    link = next(word for word in words if "/events/" in word)
+    browser.open("GET", link[link.index("/events/") :])
