@@ -69,6 +69,7 @@ class PassedOnLinks(DataCategory):
 COMPANY = Organisation.display_name.label("organisation")
 CALL_TITLE = func.coalesce(func.nullif(Call.title_en, ""), Call.title_nb)
 LEAD_BELONGS = still_belongs(Application.lead_id, Application.organisation_id)
+CONTACT_BELONGS = still_belongs(FigureRequest.contact_id, FigureRequest.organisation_id)
 CATEGORIES = (
     DataCategory(
         key="applications",
@@ -206,7 +207,11 @@ CATEGORIES = (
         model=FigureRequest,
         keys=(FigureRequest.contact_id,),
         belongs_to=by_person(FigureRequest.contact_id),
-        exported=(FigureRequest.as_of, FigureRequest.state, FigureRequest.contact_email),
+        exported=(
+            FigureRequest.as_of,
+            case((CONTACT_BELONGS, FigureRequest.state)).label("state"),
+            case((CONTACT_BELONGS, FigureRequest.contact_email)).label("contact_email"),
+        ),
         on_erasure=Erasure.KEPT,
         reason=PUBLIC_MONEY,
     ),

@@ -7,6 +7,7 @@ from portal.models import Affiliation, EmailAddress
 from tests.factories.base import days
 from tests.feature.members.conftest import PASSWORD, holder, letters, path_in
 from tests.feature.programmes.figures.request_steps import newest_link
+from tests.support.own_data import in_copy
 
 __all__ = ["holder", "letters"]
 
@@ -89,3 +90,17 @@ def test_a_link_ends_with_an_address_that_was_replaced_after_a_year(
     browser.fill("members.end_affiliation", slug=company.slug, id=role.id)
     assert role.ends_at
     another_browser.get("figures.answer", token=hers, expect=404)
+
+
+def test_a_copy_does_not_tell_who_left_what_became_of_a_request(
+    app, browser, figure_request, founder, team, leave
+):
+    browser.sign_in(team)
+    browser.send("programmes.waive_figures", {"reason": "Too early"}, id=figure_request.id)
+    [before] = in_copy(app, founder, "figure_requests")
+    assert before["state"] == "waived"
+    leave(founder)
+    told = {"figure_employees": "3", "source_note": "By telephone"}
+    browser.fill("programmes.enter_figures", told, id=figure_request.id)
+    [after] = in_copy(app, founder, "figure_requests")
+    assert after == before | {"state": None, "contact_email": None}
