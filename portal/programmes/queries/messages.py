@@ -5,8 +5,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import and_, false, func, or_, select
-from sqlalchemy.orm import joinedload
+from sqlalchemy import and_, exists, false, func, or_, select
+from sqlalchemy.orm import aliased, joinedload
 
 from portal.extensions import db
 from portal.models import (
@@ -51,15 +51,20 @@ class Conversation:
 
     @property
     def waits_for(self) -> frozenset[str]:
-        """Who owes an answer: "staff", "applicant", or both."""
-        waiting = [row for row in self.page.rows if row.settled_at is None]
-        return frozenset("applicant" if row.from_us else "staff" for row in waiting)
+        """Who owes an answer: "staff", "applicant", or both; also to a message on another page."""
+        if not self.page.rows:
+            return frozenset()
+        row = self.page.rows[0]
+        sides = {"staff": row.staff_owe, "applicant": row.applicant_owes}
+        return frozenset(side for side, owes in sides.items() if owes)
 
 
 def conversation(
     application: Application, mark: str | None = None, *, actor: Actor, size: int = LATEST
 ) -> Conversation:
     """Return what was written about an application, a page at a time from the newest."""
+    other = aliased(ApplicationMessage)
+    waiting = exists().where(other.application_id == application.id, other.settled_at.is_(None))
     rows = (
         ApplicationMessage.visible_to(actor)
         .join(ApplicationMessage.author)
@@ -70,7 +75,8 @@ def conversation(
             ApplicationMessage.text,
             ApplicationMessage.from_staff.label("from_us"),
             ApplicationMessage.internal,
-            ApplicationMessage.settled_at,
+            waiting.where(~other.from_staff).label("staff_owe"),
+            waiting.where(other.from_staff).label("applicant_owes"),
             Person.name,
         )
     )

@@ -270,3 +270,16 @@ def test_staff_read_that_their_message_reaches_nobody(browser, application, team
     text = browser.open("GET", browser.response.location).text
     assert "Our letters reach nobody at the company" in text
     assert "on its way" not in text
+
+
+def test_a_question_waits_behind_ten_notes(browser, application, team, founder):
+    browser.sign_in(founder)
+    write(browser, application, "May we send a film?")
+    browser.sign_in(team)
+    for number in range(10):
+        browser.fill("programmes.assess", {"note": f"Note {number}"}, form=NOTE, id=application.id)
+    assert "Answer Nordlys Graphics" in lines(browser)
+    assert "This waits for your answer." in browser.get("programmes.assess", id=application.id).text
+    browser.press("programmes.assess", "Needs no answer", id=application.id)
+    assert "Answer Nordlys Graphics" not in lines(browser)
+    assert "Needs no answer" not in browser.get("programmes.assess", id=application.id).text
