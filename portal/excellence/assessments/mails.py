@@ -14,15 +14,17 @@ READ = Sentence(N_("Read the evidence"))
 LATER = N_("We write to you again when the evidence is ready, some weeks before your visit.")
 
 
-def task_given(task: AssessmentTask) -> Letter:
+def task_given(task: AssessmentTask, *, only_moved: bool = False) -> Letter:
     """Tell somebody what they are to do, and by when."""
     values = {"title": task.title, "due": task.due_on}
+    opening = N_("You were given a task for the assessment of the cluster: “%(title)s”.")
+    if only_moved:
+        opening = N_("Your task for the assessment of the cluster has a new deadline: “%(title)s”.")
     return Letter(
         **mail.to(task.owner),
         subject=Sentence(N_("For you by %(due)s: %(title)s"), values),
         paragraphs=(
-            Sentence(N_("You were given a task for the assessment of the cluster: “%(title)s”."),
-                     values),
+            Sentence(opening, values),
             Sentence(N_("It is due on %(due)s, and stays on your desk until it is done."), values),
         ),
         button=(Sentence(N_("Open the task")), mail.link(f"/label/assessments/tasks/{task.id}")),

@@ -176,7 +176,7 @@ def change_task(
     task.done_at = None
     audit.record(AssessmentAction.TASK_CHANGED, task, actor=actor, now=now)
     if is_new or was_done or (is_moved and is_colleague(before.id, now=now)):
-        notify_owner(task, actor=actor)
+        notify_owner(task, only_moved=not (is_new or was_done), actor=actor)
     if is_new and not was_done:
         notify_former_owner(task, before, actor=actor, now=now)
 
@@ -204,11 +204,11 @@ def require_colleague(words: TaskWords, *, now: datetime) -> None:
         raise Mistake("owner_id", NOT_OURS)
 
 
-def notify_owner(task: AssessmentTask, *, actor: Actor) -> None:
-    """Write to whoever got a task from somebody else."""
+def notify_owner(task: AssessmentTask, *, only_moved: bool = False, actor: Actor) -> None:
+    """Write to whoever got a task, or a new day for it, from somebody else."""
     if task.owner_id != actor.id:
         db.session.refresh(task, ["owner"])
-        mail.queue(mails.task_given(task))
+        mail.queue(mails.task_given(task, only_moved=only_moved))
 
 
 def notify_former_owner(

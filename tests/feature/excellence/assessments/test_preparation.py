@@ -347,3 +347,14 @@ def test_who_has_a_task_hears_of_its_new_day(browser, session, make, works_here)
         browser.fill("assessments.change_task", {"due_on": str(soon)}, id=task.id)
     sent = session.execute(select(OutgoingMail.recipient, OutgoingMail.subject)).all()
     assert sent == [(owner.email, f"For you by {soon.day} {soon:%B %Y}: Get the CVs")] * works_here
+
+
+@pytest.mark.parametrize("is_done", [False, True])
+def test_a_new_day_gives_a_task_anew_only_if_it_was_done(browser, session, make, is_done):
+    done_at = days(-1) if is_done else None
+    task = make.AssessmentTask(owner=make.staff("editor"), due_on=days(60).date(), done_at=done_at)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("assessments.change_task", {"due_on": str(days(5).date())}, id=task.id)
+    text = " ".join(session.scalars(select(OutgoingMail.text)).one().split())
+    assert ("You were given a task" in text) == is_done
+    assert ("has a new deadline" in text) != is_done
