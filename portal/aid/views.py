@@ -88,8 +88,7 @@ def index() -> ResponseReturnValue:
 @sees(on=accounts.account)
 def account(organisation: Organisation) -> ResponseReturnValue:
     """Show what an organisation was given, and how much more it may get."""
-    actor = current_actor()
-    rooms = accounts.rooms(organisation, today=today(now=request_time()))
+    actor, rooms = current_actor(), accounts.rooms(organisation, today=today(now=request_time()))
     together = accounts.undertaking(organisation, rooms)
     ids = [each.id for each, _is_confirmed in together]
     signs, enters = actor.represents(organisation.id), policy.enters(actor, organisation)
@@ -98,6 +97,7 @@ def account(organisation: Organisation) -> ResponseReturnValue:
         organisation=organisation,
         rooms=rooms,
         together=[each for each, _is_confirmed in together if each != organisation],
+        seen=enters and (organisation, False) in together and accounts.fingerprint(organisation),
         page=accounts.entries(organisation, request.args.get("mark"), actor=actor),
         rate_of=write_rate_of,
         translated_text=translated_text,
@@ -210,7 +210,8 @@ def enter_list(form: EarlierListForm) -> ResponseReturnValue:
 @allows(policy.enters, on=accounts.account, form=Form)
 def confirm_history(organisation: Organisation, form: Form) -> ResponseReturnValue:
     """Say that all earlier aid of an organisation is entered."""
-    undertakings.confirm_history(organisation, actor=current_actor(), now=request_time())
+    seen, actor = request.form.get("seen"), current_actor()
+    undertakings.confirm_history(organisation, seen=seen, actor=actor, now=request_time())
     together = queries.counted_with(organisation.id, on=today(now=request_time()))
     if queries.without_history(together):
         flash(_("Noted. Aid waits until this is so for all that count as one with the company."))

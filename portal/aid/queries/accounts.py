@@ -48,6 +48,7 @@ from portal.models import (
 )
 from portal.platform.exchange_rates import EURO, has_rate
 from portal.platform.paging import Order, PageOfRows, page
+from portal.platform.versions import short_hash
 
 Parent = aliased(Organisation)
 #: So many lines stand on a page, and so many of what staff answer one after the other.
@@ -145,6 +146,12 @@ def select_with_parts(organisation: Organisation) -> Select[UUID]:
     return select(Organisation.id).where(
         or_(Organisation.id == organisation.id, Organisation.merged_into_id == organisation.id)
     )
+
+
+def fingerprint(organisation: Organisation) -> str:
+    """Return a short hash of the lines of an account. No line changes, so their ids are enough."""
+    ids = select(AidEntry.id).where(AidEntry.organisation_id.in_(select_with_parts(organisation)))
+    return short_hash(*sorted(db.session.scalars(ids)))
 
 
 def entries(organisation: Organisation, mark: str | None, *, actor: Actor) -> PageOfRows:

@@ -5,7 +5,7 @@ from datetime import date, datetime
 from sqlalchemy import delete, select
 
 from portal.aid.audit_actions import AidAction
-from portal.aid.queries import groups
+from portal.aid.queries import accounts, groups
 from portal.aid.queries import ledger as queries
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
@@ -27,6 +27,7 @@ ITSELF = Sentence(N_("Choose another company: nobody controls itself."))
 KNOWN = Sentence(N_("This link is known already."))
 JUDGED = Sentence(N_("Somebody has answered this already."))
 TOO_EARLY = Sentence(N_("Choose the day on which the link began, or a later one."))
+CHANGED = Sentence(N_("The list of aid has changed since you opened this page. Read it once more."))
 RELIED_ON = N_(
     "This cannot be taken back: aid was granted on it on %(day)s. Enter the earlier aid that lacks."
 )
@@ -136,9 +137,16 @@ def lock_schemes() -> None:
 
 
 def confirm_history(
-    organisation: Organisation, *, note: str = "", actor: Actor, now: datetime
+    organisation: Organisation,
+    *,
+    note: str = "",
+    seen: str | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> AidHistory:
-    """Say that all earlier aid of an organisation is in the ledger."""
+    """Say that all earlier aid of an organisation is in the ledger, as it was `seen`."""
+    if seen and seen != accounts.fingerprint(organisation):
+        raise Refused(CHANGED)
     history = queries.history_of(organisation.id)
     if history is None:
         history = AidHistory(organisation_id=organisation.id, created_at=now)

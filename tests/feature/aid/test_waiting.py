@@ -1,9 +1,11 @@
 """The programme team hears of what aid waits for, also where another room gives it."""
 
 import pytest
+from sqlalchemy import select
 
-from portal.models import AidHold, LinkState
+from portal.models import AidEntry, AidHold, LinkState
 from tests.factories import days
+from tests.support.browser import data_to_submit
 
 pytestmark = pytest.mark.both_databases
 HISTORY, RATE = "Confirm what companies were given before", "Enter today’s exchange rate"
@@ -52,3 +54,27 @@ def test_a_rate_is_asked_for_while_help_that_is_aid_is(make, desk):
     assert RATE not in desk()
     request.item.scheme_id, request.item.worth_ore = make.AidScheme().id, 1000_00
     assert RATE in desk()
+
+
+@pytest.mark.parametrize("is_taken_back", [True, False])
+def test_earlier_aid_is_confirmed_as_it_was_read(
+    browser, another_browser, session, make, is_taken_back
+):
+    slug = make.Organisation().slug
+    line = {
+        "scheme": make.AidScheme().key, "purpose": "A stand", "amount": "900", "currency": "EUR",
+        "granted_on": str(days(-200).date()),
+    }  # fmt: skip
+    browser.sign_in(make.staff("programmes"))
+    browser.fill("aid.enter_earlier", line, slug=slug)
+    read = browser.get("aid.account", slug=slug).select_one("form[action$=history]")
+    another_browser.sign_in(make.staff("programmes"))
+    if is_taken_back:
+        wrong = {"amount": "900", "reason": "The sum is wrong"}
+        another_browser.fill("aid.take_back", wrong, id=session.scalar(select(AidEntry.id)))
+    else:
+        another_browser.fill("aid.enter_earlier", line | {"amount": "500"}, slug=slug)
+    refused = browser.send("aid.confirm_history", data_to_submit(read), slug=slug, expect=409)
+    assert "The list of aid has changed" in refused.text
+    browser.press("aid.account", "All earlier aid is entered", slug=slug)
+    assert "All of it is entered." in browser.get("aid.account", slug=slug).text
