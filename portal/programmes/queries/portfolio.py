@@ -7,7 +7,7 @@ from datetime import date
 from typing import NamedTuple
 from uuid import UUID
 
-from sqlalchemy import case, exists, func, select
+from sqlalchemy import ColumnElement, case, exists, func, select
 
 from portal.core.errors import Refused
 from portal.core.wording import N_, Bilingual, Sentence
@@ -113,11 +113,17 @@ def requested_figures(scope: Scope) -> Sequence[Figure]:
     return db.session.scalars(statement).all()
 
 
+def waits_for(actor: Actor) -> ColumnElement[bool]:
+    """Return what is true of an answer that nobody has read, and that this person may accept."""
+    is_unread = FigureRequest.state == FigureRequestState.ANSWERED
+    return is_unread & actor.is_outside(FigureRequest.organisation_id)
+
+
 def request_times(scope: Scope, *, actor: Actor) -> ReportingTimes:
     """Return when the participants of a cohort or a programme were asked."""
     is_settled = FigureRequest.state.not_in(UNANSWERED) & ~is_withdrawn()
     answered_on = case((is_settled, FigureRequest.as_of))
-    unread = func.count().filter(FigureRequest.state == FigureRequestState.ANSWERED)
+    unread = func.count().filter(waits_for(actor))
     counting = func.count().filter(is_of_participant(scope), ~is_withdrawn())
     columns = FigureRequest.moment, FigureRequest.months
     statement = (
@@ -169,6 +175,13 @@ def select_requests(*, actor: Actor) -> AnySelect:
         )
         .order_by(FigureRequest.as_of, FigureRequest.id)
     )  # fmt: skip
+
+
+def unread_answers(scope: Scope, *, most: int, actor: Actor) -> Sequence[ResultRow]:
+    """Return the first answers that wait for this person, whichever time they are about."""
+    unread = select_requests(actor=actor).where(is_of_any_place(scope), waits_for(actor))
+    with_times = unread.add_columns(FigureRequest.moment, FigureRequest.months)
+    return db.session.execute(with_times.limit(most)).all()
 
 
 def requests_at(scope: Scope, time: Time, *, actor: Actor) -> Sequence[ResultRow]:

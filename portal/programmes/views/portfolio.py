@@ -68,19 +68,18 @@ def portfolio_page(scope: Scope, *, export: str) -> ResponseReturnValue:
     requests = queries.requests_at(scope, chosen, actor=actor) if chosen else []
     return render_template(
         "programmes/figures/portfolio.html",
-        scope=scope,
-        cohort=scope if isinstance(scope, Cohort) else None,
-        times=choices,
-        chosen=chosen,
+        scope=scope, cohort=scope if isinstance(scope, Cohort) else None,
+        times=choices, chosen=chosen,
         changes=queries.changes(scope, figures, today=today, actor=actor),
         state_counts=count_company_states(scope, today=today, actor=actor),
         totals=queries.totals(requests, figures),
         companies=requests[:LISTED],
         more=len(requests[LISTED:]),
         waiting=times.unread,
+        unread=queries.unread_answers(scope, most=LISTED, actor=actor) if times.unread else [],
         exports=[(_(label), url_for(export, id=scope.id, kind=kind)) for kind, label in KINDS],
         **WORDING,
-    )
+    )  # fmt: skip
 
 
 @bp.post("/manage/cohorts/<uuid:id>/figures/accept")

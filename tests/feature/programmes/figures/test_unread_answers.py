@@ -57,3 +57,35 @@ def test_accepting_all_leaves_the_answers_of_other_cohorts(browser, make, team, 
     browser.sign_in(team)
     browser.send("programmes.accept_all_figures", id=cohort.id)
     assert (ours.state, theirs.state) == (FigureRequestState.ACCEPTED, FigureRequestState.ANSWERED)
+
+
+@pytest.mark.both_databases
+def test_the_desk_leads_to_a_late_answer_about_an_earlier_time(
+    browser, make, team, cohort, figure_request, link
+):
+    make.FigureRequest(
+        participation=make.Participation(cohort=cohort), moment="during", months=3,
+        as_of=figure_request.as_of + timedelta(days=90), state="accepted", answered_at=FIRST,
+    )  # fmt: skip
+    browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
+    browser.sign_in(team)
+    [line] = browser.get("site.desk").select("a:-soup-contains('Read the figures of')")
+    address = browser.address("programmes.figure_request", id=figure_request.id)
+    assert browser.open("GET", line["href"]).select(f"a[href='{address}']")
+    browser.press("programmes.figure_request", "Accept the figures", id=figure_request.id)
+    assert "Waits for you" not in browser.open("GET", line["href"]).text
+
+
+def test_the_answer_of_their_own_company_does_not_wait_for_staff(
+    browser, make, team, cohort, place, link
+):
+    browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
+    make.Affiliation(person=team, organisation=place.organisation)
+    browser.sign_in(team)
+    assert "Accept all" not in browser.get("programmes.cohort_figures", id=cohort.id).text
+    make.FigureRequest(
+        participation=make.Participation(cohort=cohort), state="answered", answered_at=FIRST
+    )
+    page = browser.get("programmes.cohort_figures", id=cohort.id)
+    assert "Accept all that wait: 1" in page.text
+    assert len(page.select("[aria-labelledby=unread] li")) == 1
