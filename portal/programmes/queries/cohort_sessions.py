@@ -138,9 +138,11 @@ def select_unticked_sessions(actor: Actor, *, now: datetime) -> AnySelect | None
     """Select the sessions of this person's cohorts of which nobody has said who came."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
+    day = day_of(CohortSession.starts_at)
     somebody_was_in = exists().where(
         Participation.cohort_id == CohortSession.cohort_id,
-        Participation.joined_on <= day_of(CohortSession.starts_at),
+        Participation.joined_on <= day,
+        or_(Participation.left_on.is_(None), Participation.left_on >= day),
     )
     return (
         select(

@@ -186,6 +186,22 @@ def test_a_session_that_was_held_asks_who_came(browser, make, team, cohort, plac
     assert not [each for each in lines(browser) if "Say who came" in each]
 
 
+@pytest.mark.both_databases
+def test_nobody_is_asked_who_came_after_the_last_company_left(
+    browser, make, at, team, cohort, place
+):
+    place.joined_on = days(-10).date()
+    make.CohortSession(cohort=cohort, title="On its last day", starts_at=days(0))
+    later = make.CohortSession(cohort=cohort, title="After it left", starts_at=days(2))
+    browser.sign_in(team)
+    browser.fill("programmes.end_participation", {"reason": "No time."}, id=place.id)
+    at(days(3))
+    browser.sign_in(team)
+    assert "No company was in" in browser.get("programmes.attendance", id=later.id).text
+    [line] = [each for each in lines(browser) if "Say who came" in each]
+    assert "On its last day" in line
+
+
 def test_no_place_is_free_for_the_next_in_a_cohort_whose_last_day_is_past(
     browser, make, team, cohort
 ):
