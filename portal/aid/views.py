@@ -141,6 +141,7 @@ def enter_earlier(organisation: Organisation, form: FormerPlaceForm) -> Response
     flash(_("Entered."))
     if form.amount.data and not form.grantor.data:
         warn_of_doubles([organisation])
+        warn_if_settled(form.chosen_place)
         flash(
             _(
                 "No letter is sent of aid that is entered afterwards. If it is missing in the"
@@ -149,6 +150,16 @@ def enter_earlier(organisation: Organisation, form: FormerPlaceForm) -> Response
             "info",
         )
     return back_to(organisation)
+
+
+def warn_if_settled(place: Participation | None) -> None:
+    """Warn that no desk will ask what was not used of a worth that is entered now."""
+    if place and place.aid_settled_at:
+        text = _(
+            "The company has left this cohort. If it did not use a part of this aid, take that"
+            " back on this account: your desk does not ask again."
+        )
+        flash(text, "wait")
 
 
 @bp.route("/organisations/<slug>/declare", methods=["GET", "POST"])

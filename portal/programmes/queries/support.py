@@ -208,7 +208,14 @@ def still_taken_back(place: Participation) -> Sequence[tuple[AidEntry, int]]:
         if entry.created_at > settled_at and part_of(entry) is None:
             anew[entry.scheme_id, EURO] += entry.cents
             anew[entry.scheme_id, KRONER] += entry.amount if entry.currency == KRONER else 0
+    corrected = {  # a worth that is entered anew replaces the whole of the old one
+        (entry.scheme_id, part_of(entry))
+        for entry in entries
+        if entry.kind is AidKind.EARLIER and entry.cents and entry.created_at > settled_at
+    }
     for back in entries:
+        if (back.scheme_id, part_of(back)) in corrected:
+            continue
         if back.kind is AidKind.REVERSED and back.created_at == settled_at:
             covered = min(max(anew[back.scheme_id, back.currency], 0), -back.amount)
             anew[back.scheme_id, back.currency] -= covered

@@ -202,6 +202,25 @@ def corrected_after_settling(browser, session, make):
     return old
 
 
+def test_a_wrong_worth_on_one_of_two_legal_bases_does_not_return(browser, session, make):
+    [old] = old_places(browser, make, 1)
+    make.AidHistory(organisation_id=old.organisation_id)
+    make.AidScheme(key="advice28")
+    old.cohort.held = 1
+    enter(browser, old, "30000")
+    wrong = session.scalar(select(AidEntry.id))
+    enter(browser, old, "2000", scheme="advice28")
+    assert "on this account" not in browser.open("GET", browser.response.location).text
+    browser.fill("programmes.end_participation", WHY, id=old.id)
+    browser.fill("programmes.settle_aid", WHY | {"amount": "16000"}, id=old.id)
+    browser.fill("aid.take_back", {"reason": "A zero too many."}, id=wrong)
+    enter(browser, old, "3000")
+    account = browser.open("GET", browser.response.location)
+    browser.fill("programmes.readmit", WHY | {"declared": "y"}, id=old.id)
+    assert sum(session.scalars(select(AidEntry.cents))) == 5_000_00
+    assert "take that back on this account" in account.text
+
+
 def test_a_corrected_worth_is_settled_anew(browser, session, make):
     old = corrected_after_settling(browser, session, make)
     assert browser.get("programmes.settle_aid", id=old.id).select("#amount")
