@@ -182,7 +182,8 @@ def places_without_aid(
     A signature grants all that a place brings: nothing is missing until a grant is taken back.
     """
     left, is_package = ledger.left_of(AidEntry.cents), AidEntry.about_part.is_(None)
-    has_worth = has_line(is_package & (AidEntry.scheme_id == AidScheme.id) & (left > 0))
+    is_ours = is_package & AidEntry.kind.in_(ledger.OUR_GRANTS)
+    has_worth = has_line(is_ours & (AidEntry.scheme_id == AidScheme.id) & (left > 0))
     bases = select(AidScheme.id).where(~has_worth.correlate(AidScheme, Participation))
     if scheme:
         bases = bases.where(AidScheme.id == scheme.id)

@@ -162,6 +162,14 @@ def test_an_earlier_place_has_aid_on_two_legal_bases(app, browser, session, make
     assert (numbers(report)["aid.total"]["value"], report.content["without_aid"]) == (3_000_00, 0)
 
 
+def test_aid_from_others_with_a_place_leaves_our_own_to_be_entered(browser, session, make):
+    [old] = old_places(browser, make, 1)
+    make.AidScheme(key="advice28")
+    enter(browser, old, "500", grantor="The county")
+    enter(browser, old, "3000")
+    assert sum(session.scalars(select(AidEntry.cents))) == 3_500_00
+
+
 def test_aid_that_moves_to_another_company_is_a_change(app, browser, session, make):
     wrong, right = old_places(browser, make, 2)
     enter(browser, wrong, "3000")
