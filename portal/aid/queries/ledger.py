@@ -25,7 +25,6 @@ from portal.aid.rules import AidGrant, AidRoom, Undertaking, controlled_together
 from portal.core.errors import present
 from portal.extensions import db
 from portal.models import (
-    Affiliation,
     AidEntry,
     AidHistory,
     AidHold,
@@ -40,12 +39,10 @@ from portal.models import (
     Reminder,
     ResultRow,
     Row,
-    StaffGrant,
     StaffRole,
 )
-from portal.models.members.people import is_notified
-from portal.platform.auth.roles import in_force
 from portal.platform.cluster import today
+from portal.platform.staff import people_who_work_on
 
 Reversal = aliased(AidEntry)
 #: Whom a line was written for, who may be a part of another organisation by now.
@@ -413,14 +410,4 @@ def programme_team(*, outside: UUID | None = None, now: datetime) -> Sequence[Pe
 
     Who belongs to the organisation that they are to be `outside` of is left out.
     """
-    own = select(Affiliation.person_id).where(
-        Affiliation.organisation_id == outside, Affiliation.ends_at.is_(None)
-    )
-    for role in (StaffRole.PROGRAMMES, StaffRole.ADMINISTRATOR):
-        granted = select(StaffGrant.person_id).where(
-            StaffGrant.role == role, *in_force(StaffGrant, now=now)
-        )
-        people = select(Person).where(Person.id.in_(granted), Person.id.not_in(own), *is_notified())
-        if recipients := db.session.scalars(people.order_by(Person.id)).all():
-            return recipients
-    return ()
+    return people_who_work_on(StaffRole.PROGRAMMES, outside=outside, now=now)

@@ -14,7 +14,6 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts import policy
 from portal.members.accounts.service.accounts import issue_extra_token
-from portal.members.accounts.service.staff_roles import people_who_work_on
 from portal.members.imports import mails, queries
 from portal.members.imports.audit_actions import ImportAction
 from portal.members.imports.plan.preview import store_preview
@@ -50,6 +49,7 @@ from portal.platform.audit import About
 from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 from portal.platform.spreadsheets import MOST_COLUMNS, Rows, Table
+from portal.platform.staff import people_who_work_on
 
 CHECK, WRITE = "members.check_import", "members.write_import"
 #: So many verdicts are kept at once: others who write wait no longer than for these.
@@ -262,8 +262,8 @@ def confirm_first(row: MemberImport, *, actor: Actor, now: datetime) -> None:
     """Record the first of two confirmations, and ask colleagues for the second."""
     step = IMPORT.make("confirm_first", row, actor=actor, now=now)
     row.first_confirmed_by_id, row.moved_at = actor.id, now
-    staff = people_who_work_on(StaffRole.MEMBERSHIP, now=now)
-    mail.queue(*mails.to_confirm(row, actor.name, [each for each in staff if each.id != actor.id]))
+    staff = people_who_work_on(StaffRole.MEMBERSHIP, but=actor.id, now=now)
+    mail.queue(*mails.to_confirm(row, actor.name, staff))
     audit.record(ImportAction.FIRST_CONFIRMED, row, actor=actor, now=now, about=About(step=step))
 
 

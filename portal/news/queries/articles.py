@@ -23,20 +23,18 @@ from portal.models import (
     Membership,
     Organisation,
     Person,
-    StaffGrant,
     StaffRole,
     Tag,
 )
 from portal.models.members.membership import counts_now
-from portal.models.members.people import is_notified
 from portal.news.audit_actions import NewsAction
-from portal.platform.auth.roles import in_force
 from portal.platform.auth.who import request_time
 from portal.platform.moments import moments
 from portal.platform.organisations import (
     people_or_representatives,
 )
 from portal.platform.paging import Order, PageOfRows, page
+from portal.platform.staff import people_who_work_on
 
 BY_EDITED = Order(Article.edited_at, Article.id, descending=True)
 #: What is out, the newest first; what is scheduled, the next first.
@@ -312,14 +310,7 @@ def unanswered_proposals(*, actor: Actor) -> Sequence[Row[UUID, datetime, str]]:
 
 def editors(*, now: datetime) -> Sequence[Person]:
     """Return the editors; where there are none, those who run the portal."""
-    for role in (StaffRole.EDITOR, StaffRole.ADMINISTRATOR):
-        granted = select(StaffGrant.person_id).where(
-            StaffGrant.role == role, *in_force(StaffGrant, now=now)
-        )
-        people = select(Person).where(Person.id.in_(granted), *is_notified())
-        if recipients := db.session.scalars(people.order_by(Person.id)).all():
-            return recipients
-    return ()
+    return people_who_work_on(StaffRole.EDITOR, now=now)
 
 
 def proposers(article: Article, *, now: datetime) -> Sequence[Person]:

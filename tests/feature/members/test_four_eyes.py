@@ -304,3 +304,13 @@ def test_a_page_that_was_open_switches_nothing_off_that_it_did_not_show(browser,
     newer = make.MembershipTier(code="newer", two_approve=True)
     browser.send("members.decided_by_two", page | {"kinds": []})
     assert (gold.two_approve, newer.two_approve) == (False, True)
+
+
+def test_the_only_one_who_looks_after_members_asks_an_administrator_for_the_second_word(
+    browser, make, list_of_gold, first, letters
+):
+    administrator = make.staff("administrator")
+    browser.press("members.member_import", "Confirm as the first of two", id=list_of_gold.id)
+    subject = "A list of members waits for a second word"
+    assert [each.subject for each in letters(administrator.email)] == [subject]
+    assert subject not in [each.subject for each in letters(first.email)]

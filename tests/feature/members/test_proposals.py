@@ -220,3 +220,10 @@ def test_an_answer_that_would_come_back_goes_to_another_administrator_or_staff_a
     text = browser.open("GET", browser.response.location).text
     assert ("tell it yourself" in text) != has_colleague
     assert ("they get an e-mail" in text) == bool(letters(colleague.email)) == has_colleague
+
+
+def test_a_new_name_is_told_to_staff_who_may_answer(make, firm, asks, letters):
+    inside, administrator = make.staff("membership"), make.staff("administrator")
+    make.Affiliation(person=inside, organisation=firm)
+    asks(display_name="New Name")
+    assert [len(letters(each.email)) for each in (inside, administrator)] == [0, 1]

@@ -3,7 +3,7 @@
 import pytest
 
 from portal.core import clock
-from portal.models import CompanyRecord, OrganisationDomain, OrganisationProposal
+from portal.models import CompanyRecord, NumberKind, OrganisationDomain, OrganisationProposal
 
 
 def proposal(make, firm):
@@ -47,3 +47,21 @@ def test_an_application_whose_handler_joins_the_applicant_is_everybodys(browser,
     assert not tasks_about(browser, other, "fjordlyd")
     make.Affiliation(person=handler, organisation=firm)
     assert tasks_about(browser, other, "fjordlyd")
+
+
+def test_a_request_of_the_office_s_own_company_is_told_to_an_administrator(browser, make, letters):
+    firm = make.voting_member()
+    inside, administrator = make.staff("membership"), make.staff("administrator")
+    make.Affiliation(person=inside, organisation=firm)
+    asked = {"tier": str(make.MembershipTier().id), "takes": "at_once"}
+    browser.sign_in(make.colleague(firm))
+    browser.fill("members.ask_about_membership", asked, slug=firm.slug)
+    assert [len(letters(each.email)) for each in (inside, administrator)] == [0, 1]
+
+
+def test_the_office_s_own_wish_to_join_is_told_to_an_administrator(browser, make, letters):
+    firm = make.Organisation(number_kind=NumberKind.NORWEGIAN, number="974760673")
+    asker, administrator = make.staff("membership"), make.staff("administrator")
+    browser.sign_in(asker)
+    browser.fill("members.ask_to_join", country="NO", number=firm.number)
+    assert [len(letters(each.email)) for each in (asker, administrator)] == [0, 1]

@@ -25,13 +25,11 @@ from portal.models import (
     IndicatorReading,
     IndicatorSet,
     Person,
-    StaffGrant,
     StaffRole,
     StoredFile,
 )
-from portal.models.members.people import is_notified
-from portal.platform.auth.roles import in_force
 from portal.platform.auth.who import request_time
+from portal.platform.staff import people_who_work_on
 
 #: More assessments, documents or tasks than any cluster has.
 MOST = 500
@@ -236,14 +234,7 @@ def last_position(assessment: Assessment) -> int:
 
 def office(*, now: datetime) -> Sequence[Person]:
     """Return the staff who look after membership; without any, those who run the portal."""
-    for role in (StaffRole.MEMBERSHIP, StaffRole.ADMINISTRATOR):
-        granted = select(StaffGrant.person_id).where(
-            StaffGrant.role == role, *in_force(StaffGrant, now=now)
-        )
-        people = select(Person).where(Person.id.in_(granted), *is_notified())
-        if recipients := db.session.scalars(people.order_by(Person.id)).all():
-            return recipients
-    return ()
+    return people_who_work_on(StaffRole.MEMBERSHIP, now=now)
 
 
 def filed_documents(indicators: Sequence[Indicator]) -> Sequence[EvidenceDocument]:

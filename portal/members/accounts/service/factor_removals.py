@@ -14,7 +14,6 @@ from portal.members.accounts.queries import factors as factors_queries
 from portal.members.accounts.service.accounts import owner_as_actor
 from portal.members.accounts.service.factor_locks import lock_person, update_factor_since
 from portal.members.accounts.service.factor_proofs import withdraw_removal
-from portal.members.accounts.service.staff_roles import people_who_work_on
 from portal.members.accounts.workflow import REMOVAL
 from portal.models import (
     PORTAL,
@@ -31,6 +30,7 @@ from portal.platform import audit, mail
 from portal.platform.approvals import still_counts
 from portal.platform.audit import About
 from portal.platform.auth.sessions import end_sessions
+from portal.platform.staff import people_who_work_on
 
 ASKED_ALREADY = Sentence(
     N_("You have asked already. We write to you as soon as one of us has looked at it.")

@@ -15,10 +15,8 @@ from portal.members.accounts.queries import email_owners
 from portal.members.accounts.workflow import PERSON
 from portal.members.audit_actions import MemberAction
 from portal.models import PORTAL, Actor, LoginSession, Person, PersonState, StaffGrant, StaffRole
-from portal.models.members.people import is_notified
 from portal.platform import audit, mail, signals
 from portal.platform.audit import About
-from portal.platform.auth.roles import in_force
 from portal.platform.auth.sessions import ABSOLUTE_FOR_STAFF, end_sessions
 from portal.platform.newcomers import BLOCKED, InvitedPerson, find_or_make, lead_to
 from portal.platform.repeats import is_repeat
@@ -171,17 +169,3 @@ def find_or_add(name: str, email: str, *, language: str, actor: Actor, now: date
     db.session.add(person)
     audit.record(MemberAction.ADDED, person, actor=actor, now=now)
     return person
-
-
-def people_who_work_on(role: StaffRole, *, now: datetime) -> list[Person]:
-    """Return who holds a staff role now, or all administrators when nobody does."""
-    holders = (
-        select(Person)
-        .join(StaffGrant, StaffGrant.person_id == Person.id)
-        .where(*in_force(StaffGrant, now=now), *is_notified())
-        .distinct()
-    )
-    people = list(db.session.scalars(holders.where(StaffGrant.role == role)))
-    return people or list(
-        db.session.scalars(holders.where(StaffGrant.role == StaffRole.ADMINISTRATOR))
-    )

@@ -9,7 +9,6 @@ from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
-from portal.members.accounts.service.staff_roles import people_who_work_on
 from portal.models import (
     Actor,
     Affiliation,
@@ -23,6 +22,7 @@ from portal.models import (
 )
 from portal.models.members.people import is_notified
 from portal.platform.auth.roles import in_force
+from portal.platform.staff import people_who_work_on
 
 #: Who hears what becomes of their organisation's membership.
 NOTIFIED_ROLES = (AffiliationRole.ADMINISTRATOR, AffiliationRole.REPRESENTATIVE)
@@ -90,4 +90,4 @@ def people_to_notify(
 
 def membership_staff(*, now: datetime) -> Sequence[Person]:
     """Return the staff who look after membership, or the administrators where nobody does."""
-    return sorted(people_who_work_on(StaffRole.MEMBERSHIP, now=now), key=lambda person: person.id)
+    return people_who_work_on(StaffRole.MEMBERSHIP, now=now)

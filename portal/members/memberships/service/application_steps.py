@@ -7,7 +7,6 @@ from sqlalchemy import select
 
 from portal.core.workflow import Step
 from portal.extensions import db
-from portal.members.accounts.service.staff_roles import people_who_work_on
 from portal.members.memberships.rules.applications import is_late
 from portal.members.organisations.service import affiliations
 from portal.models import MembershipApplication, Person, ResultRow, StaffRole
@@ -15,6 +14,7 @@ from portal.models.members.people import is_notified
 from portal.platform.audit import About
 from portal.platform.cluster import end_of_day
 from portal.platform.organisations import BINDING
+from portal.platform.staff import people_who_work_on
 
 
 def lock_application(row: MembershipApplication) -> None:
@@ -49,16 +49,12 @@ def staff_recipients(row: MembershipApplication, *, now: datetime) -> list[Perso
 
 def deciders(row: MembershipApplication, *, but: UUID | None = None, now: datetime) -> list[Person]:
     """Return who looks after members and may decide; where none of them is left, administrators."""
-    for role in (StaffRole.MEMBERSHIP, StaffRole.ADMINISTRATOR):
-        if people := [each for each in impartial_staff(row, role, now=now) if each.id != but]:
-            return people
-    return []
+    return people_who_work_on(StaffRole.MEMBERSHIP, but=but, outside=row.organisation_id, now=now)
 
 
 def impartial_staff(row: MembershipApplication, role: StaffRole, *, now: datetime) -> list[Person]:
     """Return who works in a role, but for those who belong to the organisation."""
-    staff = people_who_work_on(role, now=now)
-    return [p for p in staff if not affiliations.live_affiliation(p.id, row.organisation_id)]
+    return people_who_work_on(role, outside=row.organisation_id, now=now)
 
 
 def audit_context(

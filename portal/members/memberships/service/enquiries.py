@@ -7,13 +7,13 @@ from uuid import UUID
 from uuid_utils.compat import uuid7
 
 from portal.extensions import db
-from portal.members.accounts.service.staff_roles import people_who_work_on
 from portal.members.audit_actions import MemberAction
 from portal.members.memberships.mails import enquiries
 from portal.members.memberships.workflow import ENQUIRY
 from portal.models import PORTAL, Actor, MembershipEnquiry, StaffRole
 from portal.platform import audit, mail
 from portal.platform.audit import About
+from portal.platform.staff import people_who_work_on
 
 ACTIONS = {
     "take": MemberAction.ENQUIRY_TAKEN,

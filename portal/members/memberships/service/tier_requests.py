@@ -30,13 +30,13 @@ from portal.members.memberships.service.status_changes import note_return
 from portal.members.memberships.workflow import TIER_REQUEST
 from portal.members.organisations.rules import memberships as memberships_rules
 from portal.members.organisations.service import seats
-from portal.members.organisations.service.affiliations import live_affiliation
 from portal.models import (
     Actor,
     Membership,
     MembershipPeriod,
     MembershipTier,
     Person,
+    StaffRole,
     TierRequest,
     TierRequestState,
     TierRequestTakes,
@@ -44,6 +44,7 @@ from portal.models import (
 from portal.platform import audit, cluster, mail
 from portal.platform.approvals import still_counts
 from portal.platform.audit import About
+from portal.platform.staff import people_who_work_on
 
 ASKED_ALREADY = Sentence(
     N_("You have asked for something already. Take that back first, or wait for the answer.")
@@ -92,8 +93,7 @@ def request_tier(
     db.session.add(row)
     db.session.flush()
     record(MembershipAction.REQUEST_SENT, row, note=request.message, actor=actor, now=now)
-    staff = exclusions.membership_staff(now=now)
-    others = [each for each in staff if not live_affiliation(each.id, membership.organisation_id)]
+    others = people_who_work_on(StaffRole.MEMBERSHIP, outside=membership.organisation_id, now=now)
     mail.queue(*(memberships_mails.tier_requested(row, who=actor, to=each) for each in others))
     return row
 

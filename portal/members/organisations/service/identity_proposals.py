@@ -9,7 +9,6 @@ from sqlalchemy import select
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.members.accounts.service.staff_roles import people_who_work_on
 from portal.members.audit_actions import MemberAction
 from portal.members.organisations import policy
 from portal.members.organisations.mails import identity_proposals
@@ -35,6 +34,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail, signals
 from portal.platform.audit import About
+from portal.platform.staff import people_who_work_on
 
 NOTHING = Sentence(N_("This is what we have already. Change what should be different."))
 TAKEN = Sentence(
@@ -141,9 +141,8 @@ def replace_proposal(
     )
     db.session.add(row)
     db.session.flush()
-    mail.queue(
-        *identity_proposals.change_proposed(row, people_who_work_on(StaffRole.MEMBERSHIP, now=now))
-    )
+    staff = people_who_work_on(StaffRole.MEMBERSHIP, outside=organisation.id, now=now)
+    mail.queue(*identity_proposals.change_proposed(row, staff))
     return row
 
 

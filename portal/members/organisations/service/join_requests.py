@@ -8,7 +8,6 @@ from sqlalchemy import select
 from portal.core.errors import NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.members.accounts.service.staff_roles import people_who_work_on
 from portal.members.audit_actions import MemberAction
 from portal.members.organisations.mails import organisations
 from portal.members.organisations.service import affiliations
@@ -26,6 +25,7 @@ from portal.models import (
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.organisations import require_unmerged
+from portal.platform.staff import people_who_work_on
 
 ASKED = Sentence(
     N_("You have asked to join this organisation already. Its administrator will answer.")
@@ -77,7 +77,7 @@ def ask_to_join(
 def announce_request(row: JoinRequest, *, now: datetime) -> None:
     """Write to the organisation's administrators, or to staff where it has none."""
     readers = affiliations.administrators_of(row.organisation_id)
-    readers = readers or people_who_work_on(StaffRole.MEMBERSHIP, now=now)
+    readers = readers or people_who_work_on(StaffRole.MEMBERSHIP, but=row.person_id, now=now)
     mail.queue(*organisations.asked_to_join(row, readers))
 
 
