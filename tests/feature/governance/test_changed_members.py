@@ -39,3 +39,15 @@ def test_a_deputy_whose_own_company_left_can_vote_as_the_letter_says(app, browse
     browser.fill("governance.cast_vote", chosen, id=ballot.id, slug=member.slug)
     ballot.state = BallotState.CLOSED
     browser.get("governance.ballot", id=ballot.id, expect=404)
+
+
+def test_a_second_suspension_does_not_undo_the_one_that_held_at_a_meeting(browser, session, make):
+    assembly = make.Body(kind="assembly")
+    meeting = make.BodyMeeting(body=assembly, starts_at=days(-5), called_at=days(-30))
+    member = make.voting_member()
+    browser.sign_in(make.staff("membership"))
+    for first, last in ((-8, -3), (2, 9)):
+        span = {"from_on": str(days(first).date()), "to_on": str(days(last).date())}
+        browser.fill("members.suspend", span, slug=member.slug)
+        page = browser.get("governance.meeting_attendance", id=meeting.id)
+        assert member.display_name not in page.main.text, first

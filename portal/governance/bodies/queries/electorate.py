@@ -15,15 +15,14 @@ from portal.models import (
     was_suspended,
 )
 from portal.models.members.membership import counts_now, is_latest
+from portal.models.members.membership_changes import members_on
 from portal.platform import cluster
 
 
 def is_member(*, now: datetime) -> ColumnElement[bool]:
     """Return the condition for an organisation that is a member in good standing at a moment."""
-    return exists().where(
-        Membership.organisation_id == Organisation.id,
-        *counts_now(*cluster.counting_days(now=now)),
-    )
+    members = members_on(*cluster.counting_days(now=now))
+    return members.where(Membership.organisation_id == Organisation.id).exists()
 
 
 def was_member(*, now: datetime) -> ColumnElement[bool]:
