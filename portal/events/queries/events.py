@@ -19,11 +19,10 @@ from portal.models import (
     EventState,
     Person,
     PersonState,
-    StaffGrant,
     StaffRole,
     TicketType,
 )
-from portal.platform.auth.roles import in_force
+from portal.platform.auth.roles import select_staff_ids
 from portal.platform.paging import Order, PageOfRows, page
 
 NEXT_FIRST = Order(Event.starts_at, Event.id)
@@ -134,10 +133,7 @@ def drafts(*, actor: Actor) -> Sequence[Event]:
 
 def is_of_team(*, now: datetime) -> ColumnElement[bool]:
     """Return what is true of the people who look after events at this moment."""
-    granted = select(StaffGrant.person_id).where(
-        StaffGrant.role.in_((StaffRole.EVENTS, StaffRole.ADMINISTRATOR)),
-        *in_force(StaffGrant, now=now),
-    )
+    granted = select_staff_ids(StaffRole.EVENTS, now=now)
     return and_(Person.id.in_(granted), Person.state == PersonState.ACTIVE)
 
 

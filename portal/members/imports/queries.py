@@ -23,10 +23,9 @@ from portal.models import (
     Person,
     PersonState,
     RegisterMark,
-    StaffGrant,
     StaffRole,
 )
-from portal.platform.auth.roles import in_force
+from portal.platform.auth.roles import select_staff_ids
 from portal.platform.paging import Order, PageOfRows, page
 from portal.platform.spreadsheets import LOOKED_AT, Rows
 
@@ -57,10 +56,7 @@ def imports(mark: str | None, *, actor: Actor) -> PageOfRows:
 
 def select_importers(*, now: datetime) -> Select[Person]:
     """Select the staff who may bring lists in."""
-    grants = select(StaffGrant.person_id).where(
-        StaffGrant.role.in_((StaffRole.MEMBERSHIP, StaffRole.ADMINISTRATOR)),
-        *in_force(StaffGrant, now=now),
-    )
+    grants = select_staff_ids(StaffRole.MEMBERSHIP, now=now)
     return select(Person).where(Person.id.in_(grants)).order_by(Person.id)
 
 

@@ -14,6 +14,7 @@ from sqlalchemy import (
     BindParameter,
     ColumnElement,
     CompoundSelect,
+    Select,
     SQLColumnExpression,
     bindparam,
     case,
@@ -78,6 +79,12 @@ def in_force(
 ) -> Sequence[ColumnElement[bool]]:
     """Return what is true of a dated grant at a moment in which it counts."""
     return (grant.starts_at <= now, (grant.ends_at.is_(None)) | (grant.ends_at > now))
+
+
+def select_staff_ids(role: StaffRole | None = None, *, now: datetime) -> Select[UUID]:
+    """Select who is of the staff at a moment; given a role, its holders and the administrators."""
+    staff = select(StaffGrant.person_id).where(*in_force(StaffGrant, now=now))
+    return staff.where(StaffGrant.role.in_((role, StaffRole.ADMINISTRATOR))) if role else staff
 
 
 def represents_member(

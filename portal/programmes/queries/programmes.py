@@ -28,10 +28,9 @@ from portal.models import (
     Person,
     PersonState,
     Programme,
-    StaffGrant,
     StaffRole,
 )
-from portal.platform.auth.roles import in_force
+from portal.platform.auth.roles import in_force, select_staff_ids
 from portal.platform.language import by_name
 from portal.programmes.audit_actions import ProgrammeAction
 
@@ -167,10 +166,7 @@ def select_places_of_managers(*, now: datetime) -> Select[UUID]:
 
 def select_programme_team(*columns: Any, now: datetime) -> AnySelect:
     """Select something of the people who run programmes at this moment."""
-    roles = (StaffRole.PROGRAMMES, StaffRole.ADMINISTRATOR)
-    granted = select(StaffGrant.person_id).where(
-        StaffGrant.role.in_(roles), *in_force(StaffGrant, now=now)
-    )
+    granted = select_staff_ids(StaffRole.PROGRAMMES, now=now)
     return select(*columns).where(Person.id.in_(granted), Person.state == PersonState.ACTIVE)
 
 

@@ -21,7 +21,7 @@ from portal.models import (
     PersonState,
     StaffGrant,
 )
-from portal.platform.auth.roles import in_force
+from portal.platform.auth.roles import select_staff_ids
 
 #: More documents or posts than any cluster has.
 MOST = 500
@@ -100,5 +100,5 @@ def colleagues(*, now: datetime, former: bool = False) -> Sequence[Row[UUID, str
 
 def select_staff(*, now: datetime) -> Select[UUID]:
     """Select who has a role in the staff and can sign in."""
-    granted = select(StaffGrant.person_id).where(*in_force(StaffGrant, now=now))
+    granted = select_staff_ids(now=now)
     return select(Person.id).where(Person.id.in_(granted), Person.state == PersonState.ACTIVE)

@@ -18,11 +18,10 @@ from portal.models import (
     PersonState,
     SeatRequest,
     SeatRole,
-    StaffGrant,
     seat_counts,
 )
 from portal.models.members.people import is_notified
-from portal.platform.auth.roles import in_force, represents_member
+from portal.platform.auth.roles import represents_member, select_staff_ids
 
 #: So many people are offered to answer for something.
 MOST_PEOPLE = 500
@@ -89,14 +88,14 @@ def has_left(*, now: datetime) -> ColumnElement[bool]:
     Their account is blocked or closed, or they have neither a seat nor a role in the staff.
     """
     sits = exists().where(BodySeat.person_id == Person.id, *seat_counts(now=now))
-    works = exists().where(StaffGrant.person_id == Person.id, *in_force(StaffGrant, now=now))
+    works = Person.id.in_(select_staff_ids(now=now))
     return or_(Person.state != PersonState.ACTIVE, ~(sits | works))
 
 
 def people_in_charge(*, now: datetime) -> Sequence[Row[UUID, str]]:
     """Return who can answer for an action or a resolution: staff, and whoever sits in a body."""
     concerned = union(
-        select(StaffGrant.person_id).where(*in_force(StaffGrant, now=now)),
+        select_staff_ids(now=now),
         select(BodySeat.person_id).where(*seat_counts(now=now)),
     )
     query = select(Person.id, Person.name).where(Person.id.in_(concerned), *is_notified())

@@ -16,7 +16,6 @@ from portal.models import (
     Body,
     BodySeat,
     Person,
-    StaffGrant,
     StaffRole,
     StoredFile,
     WrittenAnswer,
@@ -26,7 +25,7 @@ from portal.models import (
     seat_counts,
 )
 from portal.models.members.people import is_notified
-from portal.platform.auth.roles import in_force
+from portal.platform.auth.roles import select_staff_ids
 
 #: So many stand on the page of a body's meetings, and so many when all are asked for.
 MOST, ALL = 10, 2_000
@@ -125,10 +124,7 @@ def counted_seats(of: WrittenProcedure) -> Sequence[UUID] | None:
 def reader_ids(of: Body, *, now: datetime) -> set[UUID]:
     """Return who reads what a body resolves, without having a task of it: it and the office."""
     sit = select(BodySeat.person_id).where(BodySeat.body_id == of.id, *seat_counts(now=now))
-    office = select(StaffGrant.person_id).where(
-        StaffGrant.role.in_((StaffRole.MEMBERSHIP, StaffRole.ADMINISTRATOR)),
-        *in_force(StaffGrant, now=now),
-    )
+    office = select_staff_ids(StaffRole.MEMBERSHIP, now=now)
     readers = select(Person.id).where(Person.id.in_(sit.union(office)), *is_notified())
     return set(db.session.scalars(readers))
 

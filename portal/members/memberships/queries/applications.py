@@ -24,11 +24,10 @@ from portal.models import (
     Person,
     PersonState,
     ResultRow,
-    StaffGrant,
     StaffRole,
 )
 from portal.models.base import is_one_of
-from portal.platform.auth.roles import in_force
+from portal.platform.auth.roles import select_staff_ids
 from portal.platform.cluster import counting_days
 from portal.platform.paging import select_count
 
@@ -136,10 +135,7 @@ def own_applications(*, actor: Actor) -> Sequence[ResultRow]:
 
 def select_handlers(*, now: datetime) -> Select[Person]:
     """Select who looks after membership now: they may be given an application."""
-    granted = select(StaffGrant.person_id).where(
-        *in_force(StaffGrant, now=now),
-        StaffGrant.role.in_((StaffRole.MEMBERSHIP, StaffRole.ADMINISTRATOR)),
-    )
+    granted = select_staff_ids(StaffRole.MEMBERSHIP, now=now)
     return select(Person).where(Person.state == PersonState.ACTIVE, Person.id.in_(granted))
 
 

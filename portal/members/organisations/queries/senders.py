@@ -14,10 +14,9 @@ from portal.models import (
     InvitationState,
     Person,
     PersonState,
-    StaffGrant,
     StaffRole,
 )
-from portal.platform.auth.roles import in_force
+from portal.platform.auth.roles import in_force, select_staff_ids
 
 
 def is_from_inviter(*, now: datetime) -> ColumnElement[bool]:
@@ -25,11 +24,7 @@ def is_from_inviter(*, now: datetime) -> ColumnElement[bool]:
 
     A second factor that is overdue is not looked at: the sender can mend that at once.
     """
-    of_office = exists().where(
-        StaffGrant.person_id == Invitation.invited_by_id,
-        StaffGrant.role.in_((StaffRole.MEMBERSHIP, StaffRole.ADMINISTRATOR)),
-        *in_force(StaffGrant, now=now),
-    )
+    of_office = Invitation.invited_by_id.in_(select_staff_ids(StaffRole.MEMBERSHIP, now=now))
     administers = exists().where(
         Affiliation.person_id == Invitation.invited_by_id,
         Affiliation.organisation_id == Invitation.organisation_id,
