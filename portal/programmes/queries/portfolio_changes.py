@@ -83,9 +83,10 @@ def select_companies(scope: Scope, *, actor: Actor) -> Subquery:
         .group_by(Participation.organisation_id)
     )  # fmt: skip
     requests = FigureRequest.visible_to(actor).where(FigureRequest.application_id == Application.id)
+    took_part = select_participations(scope).with_only_columns(Participation.organisation_id)
     applicants = (
         select_applications(scope)
-        .where(requests.exists())
+        .where(requests.exists(), Application.organisation_id.not_in(took_part))
         .with_only_columns(Application.organisation_id, true(), literal(0))
         .distinct()
     )

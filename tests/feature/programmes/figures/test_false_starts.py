@@ -173,6 +173,23 @@ def test_a_company_that_came_back_is_not_unreachable_any_more(
     assert "2 → 9 jobs" in portfolio()
 
 
+@pytest.mark.both_databases
+def test_an_applicant_who_got_in_later_is_not_counted_on_both_sides(
+    make, company, founder, cohort, answer, join, portfolio
+):
+    make.Application(
+        call=make.Call(closed=True, cohort=cohort, programme=cohort.programme), sent=True,
+        organisation=company, lead_id=founder.id, state="unsuccessful",
+        figures_agreed_at=clock.now(),
+    )  # fmt: skip
+    answer((2027, 3, 3), jobs=2, grants=0)
+    assert "In business 0 1" in portfolio()
+    join(date(2027, 9, 1), date(2028, 2, 1), ParticipationState.ACTIVE)
+    answer((2027, 9, 1), jobs=3, grants=0)
+    assert "In business 1 1" not in portfolio()
+    assert "In business 1" in portfolio()
+
+
 def test_consent_that_is_taken_back_ends_the_letters_of_an_earlier_application(
     browser, session, make, company, founder, cohort, later, run_jobs
 ):
