@@ -36,6 +36,7 @@ from portal.models import (
     AidScheme,
     Organisation,
     Participation,
+    Person,
     Reminder,
     Row,
 )
@@ -274,13 +275,18 @@ def note_not_registered(notice: AidNotice, *, actor: Actor, now: datetime) -> No
 
 
 def remind(*, now: datetime) -> None:
-    """Write to the programme team of what to register or correct there within a week, once."""
+    """Write once of what to register or correct there within a week, to those who may note it."""
     due = queries.notices_to_remind(today(now=now + SOON))
-    if due:
-        first = min(notice.register_due_on for notice in due)
-        wrong = sum(notice.registered_on is not None for notice in due)
-        people = queries.programme_team(now=now)
-        mail.queue(*letters.to_register(people, len(due), first, corrections=wrong))
+    by_reader: dict[Person, list[AidNotice]] = {}
+    for notice in due:
+        company = queries.organisation_of(notice.entry)
+        outsiders = queries.programme_team(outside=company.id, now=now)
+        for person in outsiders or queries.programme_team(now=now):
+            by_reader.setdefault(person, []).append(notice)
+    for person, theirs in by_reader.items():
+        first = min(notice.register_due_on for notice in theirs)
+        wrong = sum(notice.registered_on is not None for notice in theirs)
+        mail.queue(*letters.to_register([person], len(theirs), first, corrections=wrong))
     for notice in due:
         db.session.add(Reminder(subject_id=notice.id, rule=REGISTER, sent_at=now))
 

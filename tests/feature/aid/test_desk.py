@@ -1,8 +1,10 @@
 """What the desk counts is what the page of aid lists."""
 
 import pytest
+from sqlalchemy import select
 
-from portal.models import AidKind, AidNotice
+from portal.aid import jobs
+from portal.models import AidKind, AidNotice, OutgoingMail
 from tests.factories.base import days
 
 
@@ -18,3 +20,17 @@ def test_once_a_grant_is_due_the_desk_counts_all_for_the_register(browser, sessi
     grant(3)
     assert len(browser.get("aid.index").select("[aria-labelledby=register] tbody tr")) == 2
     assert "in the public register: 2" in browser.get("site.desk").text
+
+
+def test_the_reminder_of_a_grant_goes_to_somebody_who_may_register_it(app, browser, session, make):
+    team, administrator = make.staff("programmes"), make.staff("administrator")
+    own, *others = (make.AidEntry(kind=AidKind.GRANTED) for _ in range(3))
+    make.Affiliation(person=team, organisation=own.organisation)
+    for entry in (own, *others):
+        session.add(AidNotice(entry_id=entry.id, register_due_on=days(3).date()))
+    browser.sign_in(team)
+    browser.get("aid.registered", id=own.id, expect=403)
+    with app.app_context():
+        jobs.remind_of_register()
+    counted = [(each.recipient, each.subject[-1]) for each in session.scalars(select(OutgoingMail))]
+    assert sorted(counted) == sorted([(team.email, "2"), (administrator.email, "1")])
