@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.models import Cohort, FigureMoment, FigureRequest, Person
+from portal.models import Cohort, FigureMoment, FigureRequest, FigureRequestState, Person
 from portal.platform import language, mail
 from portal.platform.mail import Letter
 from portal.programmes.mails.cohorts import why_staff
@@ -22,6 +22,10 @@ NO_SIGN_IN = N_("You need not sign in. If all is as last time, two taps are enou
 NOTHING_BEFORE = N_("You need not sign in, and it takes two minutes.")
 BY = N_("Please answer by %(due)s.")
 LATE = N_("The last day was %(due)s, but you can still answer.")
+QUESTION = (
+    N_("Thank you for your figures. We have a question: %(question)s"),
+    N_("Correct them, or send them again if they are right."),
+)
 
 Words = tuple[str, Sequence[str]]
 
@@ -43,13 +47,20 @@ def effort_sentence(request: FigureRequest) -> str:
     return NOTHING_BEFORE if request.moment is FigureMoment.START else NO_SIGN_IN
 
 
+def what_to_do(request: FigureRequest, *, is_late: bool) -> Sequence[str]:
+    """Say what is wanted and by when: figures, or an answer to the question about them."""
+    is_question = request.state is FigureRequestState.RETURNED
+    wanted = QUESTION if is_question else (effort_sentence(request),)
+    return (*wanted, LATE if is_late else BY)
+
+
 def reminder_letters(
     request: FigureRequest, people: Iterable[Person], *, is_late: bool = False
 ) -> Sequence[Letter]:
     """Remind a company of the figures that it has not told; it `is_late` after the last day."""
     subject = N_("We still miss the figures of %(company)s")
     text = N_("We asked for a few figures of %(company)s, as they were on %(day)s.")
-    texts = (text, effort_sentence(request), LATE if is_late else BY)
+    texts = (text, *what_to_do(request, is_late=is_late))
     return letters_to(request, people, (subject, texts))
 
 
@@ -69,14 +80,12 @@ def call_letter(request: FigureRequest, cohort: Cohort, person: Person) -> Lette
 def question_letters(request: FigureRequest, people: Iterable[Person]) -> Sequence[Letter]:
     """Ask a company about the figures that it told."""
     subject = N_("A question about the figures of %(company)s")
-    texts = (
-        N_("Thank you for your figures. We have a question: %(question)s"),
-        N_("Correct them, or send them again if they are right."),
-    )
-    return letters_to(request, people, (subject, texts))
+    return letters_to(request, people, (subject, QUESTION))
 
 
-def colleague_letter(request: FigureRequest, *, written_in: str = "") -> Letter:
+def colleague_letter(
+    request: FigureRequest, *, written_in: str = "", is_late: bool = False
+) -> Letter:
     """Ask a colleague for the figures, at the last address that somebody of the company gave.
 
     Unless another language is named, it is in that of the page on which the address was given.
@@ -84,8 +93,7 @@ def colleague_letter(request: FigureRequest, *, written_in: str = "") -> Letter:
     subject = N_("%(company)s on %(day)s: a few figures")
     texts = (
         N_("A colleague thinks that you know the figures of %(company)s as they were on %(day)s."),
-        effort_sentence(request),
-        BY,
+        *what_to_do(request, is_late=is_late),
     )
     return Letter(
         address=request.contact_email.split()[-1],

@@ -166,7 +166,9 @@ def write_to_company(request: FigureRequest, letter: Write, *, now: datetime) ->
     if colleagues and not queries.is_blocked_address(colleagues[-1]):
         # The language of the worker, or of staff, says nothing of what the colleague reads.
         like = request.contact or cluster.profile()
-        mail.queue(letters.colleague_letter(request, written_in=like.language if like else ""))
+        written_in = like.language if like else ""
+        is_late = request.due_on < today(now=now)
+        mail.queue(letters.colleague_letter(request, written_in=written_in, is_late=is_late))
 
 
 def remind(request: FigureRequest, *, now: datetime) -> None:
@@ -297,7 +299,7 @@ def hand_over(
     request.contact_email = " ".join([*others, address])
     db.session.flush()
     record(FigureAction.HANDED_OVER, request, actor=PORTAL, now=now)
-    mail.queue(letters.colleague_letter(request))
+    mail.queue(letters.colleague_letter(request, is_late=request.due_on < today(now=now)))
 
 
 def release_contact(person_id: UUID, organisation_id: UUID, *, now: datetime) -> None:
