@@ -57,11 +57,15 @@ def company_finished(
 
 
 def company_reinstated(
-    participation: Participation, people: Iterable[Person], *, reason: str | Quotation
+    participation: Participation,
+    people: Iterable[Person],
+    *,
+    reason: str | Quotation,
+    to_sign: bool = False,
 ) -> Sequence[Letter]:
-    """Tell a company that it is in its cohort again."""
+    """Tell a company that it is in its cohort again, and those who are `to_sign` to do so."""
     paragraphs: tuple[str, ...] = (N_("%(company)s has its place in “%(cohort)s” again."), WHY)
-    if participation.agreement and not participation.signed_at:
+    if to_sign:
         paragraphs += (cohorts.SIGN_FIRST,)
     words = (N_("%(company)s takes part in “%(cohort)s” again"), paragraphs)
     values = cohorts.sentence_values(participation) | {"reason": reason}

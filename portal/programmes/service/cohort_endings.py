@@ -44,7 +44,7 @@ from portal.programmes.mails.interviews import times_offered, with_talk_off
 from portal.programmes.queries import cohort_endings as queries
 from portal.programmes.queries import cohort_sessions as session_queries
 from portal.programmes.queries.applications import applicants_to_notify, live_application
-from portal.programmes.queries.cohorts import lock_cohort, why_it_joined
+from portal.programmes.queries.cohorts import lock_cohort, people_to_sign, why_it_joined
 from portal.programmes.queries.decisions import lock_pending_decision
 from portal.programmes.queries.figure_requests import CALL as CALL_REMINDER
 from portal.programmes.queries.interviews import free_times, taken_time
@@ -353,8 +353,10 @@ def reinstate_participation(
         forget_reminder(request.id, CALL_REMINDER)
     about = About(organisation_id=participation.organisation_id, step=step, note=plain_text(reason))
     audit.record(CohortAction.REINSTATED, participation, actor=actor, now=now, about=about)
-    people = cohorts.people_to_tell(participation, now=now)
-    mail.queue(*letters.company_reinstated(participation, people, reason=reason))
+    signers = people_to_sign(participation, now=now)
+    others = [p for p in cohorts.people_to_tell(participation, now=now) if p not in signers]
+    mail.queue(*letters.company_reinstated(participation, others, reason=reason))
+    mail.queue(*letters.company_reinstated(participation, signers, reason=reason, to_sign=True))
 
 
 def reinstate_milestone(

@@ -249,3 +249,14 @@ def test_what_is_no_aid_of_ours_leaves_a_place_settled(browser, make, amount, gr
     browser.fill("programmes.settle_aid", WHY | {"amount": "3000"}, id=old.id)
     enter(browser, old, amount, grantor=grantor)
     assert old.aid_settled_at
+
+
+def test_who_may_sign_hears_of_the_return(browser, another_browser, session, make, place, head):
+    place.responsible = per = make.colleague(place.organisation, "member")
+    browser.fill("programmes.leave_cohort", WHY, id=place.id)
+    browser.fill("programmes.readmit", WHY, id=place.id)
+    another_browser.sign_in(per)
+    another_browser.send("programmes.sign_agreement", SIGNED, id=place.id, expect=403)
+    sent = session.scalars(select(OutgoingMail).where(OutgoingMail.subject.endswith("again")))
+    asked = {each.recipient: "Sign the agreement" in each.text for each in sent}
+    assert asked == {per.email: False, head.email: True}
