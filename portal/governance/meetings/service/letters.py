@@ -1,6 +1,7 @@
 """Letters to everybody who is called; to the members' assembly by the worker, a part at a time."""
 
 from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
 from datetime import datetime
 from functools import partial
 from uuid import UUID
@@ -8,8 +9,9 @@ from uuid import UUID
 from sqlalchemy import Select, delete, select
 
 from portal.core.errors import present
+from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
-from portal.governance.bodies.queries.seats import select_people
+from portal.governance.bodies.queries.seats import people_to_write_to, select_people
 from portal.governance.letters import write_to_next
 from portal.governance.meetings.mails import meetings as mails
 from portal.governance.meetings.mails.minutes import to_approve
@@ -28,6 +30,7 @@ from portal.governance.meetings.service.calls import (
 )
 from portal.models import (
     AgendaItem,
+    Body,
     BodyMeeting,
     BodyMeetingState,
     BodySeat,
@@ -43,6 +46,7 @@ from portal.platform.mail import Letter
 
 WRITE = "body_meetings.write"
 MINUTES = "minutes"
+HAD_SEAT = N_("You get this because you had a seat in “%(body)s”.")
 LETTERS = {
     "called": assembly_calls.invite,
     "changed": mails.change_letters,
@@ -67,6 +71,17 @@ def writer(
     return partial(LETTERS[name], meeting, now=now)
 
 
+def queue_by_seat(body: Body, letters: Iterable[Letter], *, now: datetime) -> None:
+    """Leave letters about a body; who has no seat now gets no button to its closed pages."""
+    seated = {person.id for person in people_to_write_to(body, now=now)}
+    why = Sentence(HAD_SEAT, {"body": Bilingual.of(body, "name")})
+    fitted = [
+        each if each.person_id in seated else replace(each, button=None, why=why)
+        for each in letters
+    ]
+    mail.queue(*fitted)
+
+
 def write_to_people(meeting: BodyMeeting, news: str, *, now: datetime) -> None:
     """Tell everybody who is called to a meeting what is new about it."""
     if of_members(meeting):
@@ -77,7 +92,7 @@ def write_to_people(meeting: BodyMeeting, news: str, *, now: datetime) -> None:
             call(meeting, people, now=now)
         elif news == "cancelled":  # also to whoever is between two terms
             everybody = dict.fromkeys((*people, *called_people(meeting)))
-            mail.queue(*writer(meeting, news, now=now)(list(everybody)))
+            queue_by_seat(meeting.body, writer(meeting, news, now=now)(list(everybody)), now=now)
         else:
             mail.queue(*writer(meeting, news, now=now)(people))
 

@@ -17,6 +17,7 @@ from portal.governance.meetings.mails import written_procedures as letters
 from portal.governance.meetings.queries import written_procedures as queries
 from portal.governance.meetings.queries.meetings import people_who_lead
 from portal.governance.meetings.queries.resolutions import people_who_left
+from portal.governance.meetings.service.letters import queue_by_seat
 from portal.governance.meetings.service.resolutions import (
     ResolutionWords,
     check_follow_up,
@@ -197,12 +198,12 @@ def close(
     if not result.quorum.is_reached:
         WRITTEN.make("lapse", procedure, actor=actor, now=now)
         audit.record(ResolutionAction.LAPSED, procedure, actor=actor, now=now, about=counted)
-        mail.queue(*letters.result_letters(procedure, readers, now=now))
+        queue_by_seat(procedure.body, letters.result_letters(procedure, readers, now=now), now=now)
         return
     words = words_of(procedure, adopted=result.is_adopted, without=out, now=now)
     old = choose_replaced(procedure.replaces, replaces_id) if result.is_adopted else None
     decide(procedure, words, replaces=old, about=counted, actor=actor, now=now)
-    mail.queue(*letters.result_letters(procedure, readers, now=now))
+    queue_by_seat(procedure.body, letters.result_letters(procedure, readers, now=now), now=now)
 
 
 def decide(
@@ -271,4 +272,4 @@ def cancel(procedure: WrittenProcedure, *, reason: str, actor: Actor, now: datet
     voters = queries.voters(procedure, now=now)
     out = queries.people_who_left(procedure)
     people = recipients_among({seat.person_id for seat in voters} - out)
-    mail.queue(*letters.cancellation_letters(procedure, people, now=now))
+    queue_by_seat(procedure.body, letters.cancellation_letters(procedure, people, now=now), now=now)

@@ -162,3 +162,39 @@ def test_a_term_that_ends_with_the_time_to_answer_counts(app, at, browser, sessi
     close(app, at)
     session.expire_all()
     assert asked.resolution.outcome == "rejected"
+
+
+def test_who_has_left_hears_the_result_without_a_link(
+    app, at, browser, session, kari, elect, mails
+):
+    seat = elect("Liv Moe")
+    browser.sign_in(kari)
+    browser.fill("governance.propose_in_writing", proposal(), slug="styret")
+    asked = session.scalars(select(WrittenProcedure)).one()
+    seat.ends_at = asked.closes_at
+    for person in (kari, seat.person):
+        answer(browser, person, asked, "yes")
+    mails()
+    close(app, at)
+    browser.sign_in(seat.person)
+    browser.open("GET", f"/boards/written/{asked.id}", expect=404)
+    linked = {each.recipient: "/boards/written/" in each.text for each in mails()}
+    assert linked == {kari.email: True, seat.person.email: False}
+
+
+def test_between_two_terms_a_cancellation_has_no_link(
+    at, browser, make, board, meeting, kari, elect, mails
+):
+    liv = elect("Liv Moe", ends_at=days(3)).person
+    make.BodySeat(body=board, person=liv, starts_at=days(6))
+    meeting.state, meeting.called_at = BodyMeetingState.PLANNED, None
+    browser.sign_in(kari)
+    browser.fill("governance.call_meeting", id=meeting.id)
+    mails()
+    at(days(4))
+    browser.sign_in(kari)
+    browser.fill("governance.cancel_meeting", {"reason": "No room."}, id=meeting.id)
+    browser.sign_in(liv)
+    browser.get("governance.meeting", id=meeting.id, expect=404)
+    linked = {each.recipient: str(meeting.id) in each.text for each in mails()}
+    assert (linked[kari.email], linked[liv.email]) == (True, False)
