@@ -211,3 +211,11 @@ def test_other_actions_keep_their_figures_of_the_day_that_is_removed(office, ses
         make.StrategyReading(action_id=each.id)
     office.send("governance.remove_strategy_reading", {"read_on": str(today())}, id=action.id)
     assert session.scalars(select(StrategyReading.action_id)).all() == [other.id]
+
+
+def test_nobody_is_offered_an_action_of_the_record_of_a_mistake(office, session, wrong):
+    offer = "Let somebody else answer for it"
+    assert offer in office.get("governance.strategy_action", id=wrong.aims[0].actions[0].id).text
+    office.fill("governance.take_back_adoption", REASON, id=wrong.id)
+    kept = session.scalars(select(Strategy).filter_by(state=StrategyState.MISTAKEN)).one()
+    assert offer not in office.get("governance.strategy_action", id=kept.aims[0].actions[0].id).text
