@@ -73,13 +73,16 @@ def test_a_refused_approval_of_several_says_whom_it_is_about(browser, make):
     assert f"Nobody was approved, because {asking.name} could not be." in page.text
 
 
-def vacate_after_merge(app, browser, session, make, state):
+def vacate_after_merge(app, browser, session, make, state, *, booked_it=False):
     ticket = make.ticket(make.Event(max_per_organisation=1), 9)
     kept, merged = make.Organisation(), make.Organisation()
     boss, kari = make.colleague(kept), make.colleague(merged, "member")
     role = make.Affiliation(person=kari, organisation=kept, role="member")
     make.delegate(ticket, organisation=kept)
     place = make.delegate(ticket, state, organisation=merged, person=kari, email=kari.email)
+    if booked_it:
+        make.Affiliation(person=boss, organisation=merged, role="administrator")
+        place.registration.registered_by = boss
     merge_organisations(app, session, make, kept, merged)
     browser.sign_in(boss)
     browser.fill("members.end_affiliation", slug=kept.slug, id=role.id)
@@ -114,10 +117,11 @@ def test_a_vacant_offer_that_stayed_behind_says_when_it_ends(app, browser, sessi
         ("waitlisted", "offer", "It is your turn"),
     ],
 )
+@pytest.mark.parametrize("booked_it", [False, True])
 def test_who_was_asked_hears_what_becomes_of_a_place_that_stayed_behind(
-    app, browser, another_browser, session, make, state, deed, subject
+    app, browser, another_browser, session, make, state, deed, subject, booked_it
 ):
-    place, question = vacate_after_merge(app, browser, session, make, state)
+    place, question = vacate_after_merge(app, browser, session, make, state, booked_it=booked_it)
     asked = session.scalars(select(OutgoingMail.recipient).filter_by(text=question)).one()
     another_browser.sign_in(make.staff("events"))
     if deed == "offer":
