@@ -225,7 +225,8 @@ def has_no_aid() -> ColumnElement[bool]:
         Agreement.id.in_(by_offer.correlate(Participation)),
     )
     is_listed = exists().where(signed, cast(Agreement.support, String) != "[]")
-    stands = or_(AidEntry.cents == 0, ledger.left_of(AidEntry.cents) > 0)
+    is_ours = AidEntry.kind.in_(ledger.OUR_GRANTS)
+    stands = or_(AidEntry.cents == 0, is_ours & (ledger.left_of(AidEntry.cents) > 0))
     is_known = has_line(or_(AidEntry.kind == AidKind.GRANTED, stands))
     return ~is_known & ~is_listed.correlate(Participation) & ~awaits_signature()
 

@@ -170,6 +170,12 @@ def test_aid_from_others_with_a_place_leaves_our_own_to_be_entered(browser, sess
     assert sum(session.scalars(select(AidEntry.cents))) == 3_500_00
 
 
+def test_aid_from_others_does_not_say_what_a_place_is_worth(app, browser, session, make):
+    [old] = old_places(browser, make, 1)
+    enter(browser, old, "500", grantor="The county")
+    assert made(app, browser, session, old.cohort.programme).content["without_aid"] == 1
+
+
 def test_aid_that_moves_to_another_company_is_a_change(app, browser, session, make):
     wrong, right = old_places(browser, make, 2)
     enter(browser, wrong, "3000")
