@@ -189,7 +189,7 @@ def enter(
         if not (declared or is_another):
             require_not_pasted(organisation, value)
         is_our_aid = value.cents and not declared
-        if is_our_aid and not sum(each.cents for each in queries.entries_about(about)):
+        if is_our_aid and not any(left for _entry, left, _amount in queries.grants_about(about)):
             about.aid_settled_at = None  # what was settled was a worth that is gone
     require_new(organisation, value, words, granted_on=granted_on)
     kind = AidKind.DECLARED if declared else AidKind.EARLIER

@@ -240,6 +240,19 @@ def test_a_corrected_worth_is_settled_anew(browser, session, make):
     assert browser.get("programmes.settle_aid", id=old.id).select("#amount")
 
 
+def test_a_corrected_worth_is_settled_anew_beside_aid_from_others(browser, session, make):
+    [old] = old_places(browser, make, 1)
+    old.cohort.held = 1
+    enter(browser, old, "500", grantor="The county")
+    enter(browser, old, "30000")
+    wrong = session.scalar(select(AidEntry.id).filter_by(cents=30_000_00))
+    browser.fill("programmes.end_participation", WHY, id=old.id)
+    browser.fill("programmes.settle_aid", WHY | {"amount": "12000"}, id=old.id)
+    browser.fill("aid.take_back", {"reason": "A zero too many."}, id=wrong)
+    enter(browser, old, "3000")
+    assert browser.get("programmes.settle_aid", id=old.id).select("#amount")
+
+
 def test_a_wrong_worth_does_not_return_with_the_company(browser, session, make):
     old = corrected_after_settling(browser, session, make)
     browser.send("programmes.readmit", WHY | {"declared": "y"}, id=old.id)
