@@ -211,7 +211,7 @@ def still_taken_back(place: Participation) -> Sequence[tuple[AidEntry, int]]:
     corrected = {  # a worth that is entered anew replaces the whole of the old one
         (entry.scheme_id, part_of(entry))
         for entry in entries
-        if entry.kind is AidKind.EARLIER and entry.cents and entry.created_at > settled_at
+        if entry.kind is AidKind.EARLIER and entry.created_at > settled_at
     }
     for back in entries:
         if (back.scheme_id, part_of(back)) in corrected:

@@ -216,6 +216,20 @@ def corrected_after_settling(browser, session, make):
     return old
 
 
+def test_a_worth_that_was_corrected_to_nothing_does_not_return(browser, session, make):
+    [old] = old_places(browser, make, 1)
+    make.AidHistory(organisation_id=old.organisation_id)
+    old.cohort.held = 1
+    enter(browser, old, "30000")
+    wrong = session.scalar(select(AidEntry.id))
+    browser.fill("programmes.end_participation", WHY, id=old.id)
+    browser.fill("programmes.settle_aid", WHY | {"amount": "12000"}, id=old.id)
+    browser.fill("aid.take_back", {"reason": "It was no aid."}, id=wrong)
+    enter(browser, old, "0")
+    browser.send("programmes.readmit", WHY | {"declared": "y"}, id=old.id)
+    assert sum(session.scalars(select(AidEntry.cents))) == 0
+
+
 def test_a_wrong_worth_on_one_of_two_legal_bases_does_not_return(browser, session, make):
     [old] = old_places(browser, make, 1)
     make.AidHistory(organisation_id=old.organisation_id)
