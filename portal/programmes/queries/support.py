@@ -205,7 +205,7 @@ def still_taken_back(place: Participation) -> Sequence[tuple[AidEntry, int]]:
     entries, lines = entries_about(place), []
     anew: Counter[tuple[UUID, str]] = Counter()  # in each currency, since rates change
     for entry in entries:
-        if entry.created_at > settled_at and part_of(entry) is None:
+        if entry.created_at > settled_at and part_of(entry) is None and not entry.grantor:
             anew[entry.scheme_id, EURO] += entry.cents
             anew[entry.scheme_id, KRONER] += entry.amount if entry.currency == KRONER else 0
     corrected = {  # a worth that is entered anew replaces the whole of the old one
