@@ -94,3 +94,12 @@ def test_what_has_no_session_gives_the_role_no_more_than_a_session(app, session,
         assert len(actor.staff) == 4
         assert len(actor.standings) == 1
         db.session.rollback()
+
+
+def test_a_page_that_their_role_would_open_says_what_they_lack(browser, make, barred):
+    body = make.BodySeat(person=barred, body__audience="body").body
+    setup = f"main a[href='{browser.address('members.security')}']"
+    for slug in (body.slug, "no-such-body"):
+        assert browser.get("governance.body", slug=slug, expect=404).select(setup)
+    browser.sign_in(make.Person())
+    assert not browser.get("governance.body", slug=body.slug, expect=404).select(setup)
