@@ -219,3 +219,17 @@ def test_nobody_is_offered_an_action_of_the_record_of_a_mistake(office, session,
     office.fill("governance.take_back_adoption", REASON, id=wrong.id)
     kept = session.scalars(select(Strategy).filter_by(state=StrategyState.MISTAKEN)).one()
     assert offer not in office.get("governance.strategy_action", id=kept.aims[0].actions[0].id).text
+
+
+def test_the_record_of_a_mistake_keeps_who_answered_for_an_action(
+    office, session, make, former, wrong
+):
+    [copy] = wrong.aims[0].actions
+    action = make.StrategyAction(aim=former.aims[0], owner=make.staff("editor", name="Ada Berg"))
+    copy.first_id, copy.owner = action.id, action.owner
+    office.fill("governance.take_back_adoption", REASON, id=wrong.id)
+    chosen = {"owner_id": str(make.staff("editor", name="Bo Dahl").id)}
+    office.fill("governance.hand_over_strategy_action", chosen, id=action.id)
+    kept = session.scalars(select(Strategy).filter_by(state=StrategyState.MISTAKEN)).one()
+    for each, name in ((copy, "Bo Dahl"), (kept.aims[0].actions[0], "Ada Berg")):
+        assert name in office.get("governance.strategy_action", id=each.id).aside.text

@@ -442,7 +442,7 @@ def hand_over(action: StrategyAction, owner_id: UUID, *, actor: Actor, now: date
     in_drafts = copies.where(
         StrategyAction.first_id == action.history_id,
         StrategyAction.owner_id == action.owner_id,
-        Strategy.state.not_in(queries.ONCE_IN_FORCE),
+        Strategy.state.in_(rules.UNFROZEN),
     )
     for each in (action, *db.session.scalars(in_drafts)):  # or adopting a draft would undo it
         each.owner_id = owner_id
