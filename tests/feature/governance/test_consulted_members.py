@@ -20,6 +20,17 @@ def test_asking_the_assembly_asks_every_member(browser, make, session):
     assert session.scalars(select(Consultation)).one().asks_members
 
 
+@pytest.mark.parametrize(
+    ("audience", "readers"),
+    [("everybody", "on the internet"), ("members", "All members"), ("body", "Those who are asked")],
+)
+def test_the_answer_form_says_who_reads_the_answers(browser, make, audience, readers):
+    member = make.voting_member()
+    voice = make.ConsultationResponse(consultation__audience=audience, organisation=member)
+    browser.sign_in(make.colleague(member, "representative"))
+    assert readers in browser.get("governance.consultation_response", id=voice.id).main.text
+
+
 def test_members_stay_asked_once_it_has_opened(browser, make):
     consultation = make.Consultation(opens_on=today(), bodies=[make.Body()])
     browser.sign_in(make.staff("membership"))
