@@ -71,3 +71,19 @@ def test_a_last_day_that_moves_far_is_reminded_of_again(
     assert sum(subject.startswith("Until ") for subject in letters(session)) == reminders
     texts = session.scalars(select(OutgoingMail.text).where(OutgoingMail.subject.like("Until %")))
     assert all("only if that day moves" in " ".join(text.split()) for text in texts)
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "is_sent", "status"),
+    [
+        ("members", "everybody", True, 422),
+        ("body", "members", True, 422),
+        ("everybody", "members", True, 302),
+        ("members", "everybody", False, 302),
+    ],
+)
+def test_sent_answers_get_no_wider_audience(browser, make, before, after, is_sent, status):
+    asked = make.Consultation(audience=before)
+    make.ConsultationResponse(consultation=asked, sent_at=clock.now() if is_sent else None)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("governance.edit_consultation", {"audience": after}, id=asked.id, expect=status)

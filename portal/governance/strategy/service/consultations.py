@@ -39,6 +39,9 @@ UNANSWERED = Sentence(
 )
 STAY_ASKED = Sentence(N_("It has opened, so the members stay asked."))
 BODIES_STAY_ASKED = Sentence(N_("It has opened, so the bodies that were ticked stay asked."))
+READERS_STAY = Sentence(
+    N_("Somebody has answered already, so you cannot choose a wider group of readers.")
+)
 TOLD_ALREADY = Sentence(N_("What became of it is published, and its givers were told."))
 ASKED_ELSEWHERE = Sentence(
     N_("Another consultation of that year asks already how satisfied members are.")
@@ -134,6 +137,7 @@ def edit_consultation(
         require_possible_days(consultation, terms, now=now)
         if rules.has_opened(consultation, now=now):
             require_still_asked(consultation, terms, bodies)
+            require_no_wider_audience(consultation, terms.audience)
     require_free_year(consultation, terms.closes_on.year)
     if terms.closes_on != consultation.closes_on:  # it may take answers again
         consultation.asked_count = consultation.answered_count = None
@@ -153,6 +157,14 @@ def require_still_asked(
         raise Mistake("asks_members", STAY_ASKED)
     if any(body not in bodies and not body.dissolved_on for body in consultation.bodies):
         raise Mistake("bodies", BODIES_STAY_ASKED)
+
+
+def require_no_wider_audience(consultation: Consultation, audience: GovernanceAudience) -> None:
+    """Refuse a wider audience than the one that answers were sent for."""
+    widening = (GovernanceAudience.BODY, GovernanceAudience.MEMBERS, GovernanceAudience.EVERYBODY)
+    is_wider = widening.index(audience) > widening.index(consultation.audience)
+    if is_wider and queries.count_turnout(consultation).answered:
+        raise Mistake("audience", READERS_STAY)
 
 
 def require_possible_days(
