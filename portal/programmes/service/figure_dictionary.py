@@ -40,6 +40,11 @@ NAME_TAKEN = Sentence(
     N_("Another figure has this name now. Give one of the two another name first.")
 )
 THERE_ALREADY = Sentence(N_("There is a figure with this name already."))
+SUM_OF_SHARES = Sentence(N_("Percentages cannot be added up. Choose “The latest value counts”."))
+SUM_OF_DAYS = Sentence(
+    N_("The value of one day would count again with each answer. Choose a longer time, or"
+       " “The latest value counts”.")
+)  # fmt: skip
 NO_SUCH = Sentence(N_("This figure is not asked any more."))
 
 
@@ -113,12 +118,23 @@ def write_first_figures(*, now: datetime) -> None:
 def make_figure(words: FigureWords, *, actor: Actor, now: datetime) -> Figure:
     """Add a figure to the dictionary."""
     require_new_names(words)
+    require_possible_sum(words)
     base_key = (slug(words.name_en or words.name_nb) or "figure").replace("-", "_")
     key = distinct(base_key, set(db.session.scalars(select(Figure.key))))
     figure = Figure(key=key, created_at=now, **asdict(words))
     db.session.add(figure)
     audit.record(FigureAction.MADE, figure, actor=actor, now=now)
     return figure
+
+
+def require_possible_sum(words: FigureWords) -> None:
+    """Refuse to add up a company's answers where each is a share, or the value of one day."""
+    if words.total is not FigureTotal.SUM:
+        return
+    if words.unit is FigureUnit.PERCENT:
+        raise Mistake("total", SUM_OF_SHARES)
+    if words.period is FigurePeriod.DAY:
+        raise Mistake("period", SUM_OF_DAYS)
 
 
 def require_new_names(words: FigureWords, *, but: Figure | None = None) -> None:
@@ -150,6 +166,7 @@ def edit_figure(
             raise Mistake(name, IN_USE)
         if figure.key in KNOWN:
             raise Mistake(name, FROM_REGISTERS)
+        require_possible_sum(words)
     for name, value in asdict(words).items():
         setattr(figure, name, value)
     audit.record(FigureAction.EDITED, figure, actor=actor, now=now)

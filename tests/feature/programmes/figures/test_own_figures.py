@@ -83,3 +83,22 @@ def test_what_the_registers_fill_in_keeps_its_meaning(browser, team, turnover):
     browser.sign_in(team)
     page = browser.fill("programmes.edit_figure", {"period": "quarter"}, id=turnover.id, expect=422)
     assert "The public registers fill this figure in" in page.select_one("#period-error").text
+
+
+@pytest.mark.parametrize(
+    ("unit", "period", "marked"), [("percent", "year", "total"), ("people", "day", "period")]
+)
+def test_shares_and_values_of_a_day_are_not_added_up(browser, make, team, unit, period, marked):
+    browser.sign_in(team)
+    words = {"name_en": "Women employed", "unit": unit, "period": period, "total": "sum"}
+    assert browser.fill("programmes.make_figure", words, expect=422).select(f"#{marked}-error")
+    page = browser.fill("programmes.edit_figure", words, id=make.Figure().id, expect=422)
+    assert page.select(f"#{marked}-error")
+
+
+def test_a_share_that_is_added_up_already_can_be_renamed(browser, make, team):
+    figure = make.Figure(unit="percent", total="sum")
+    make.FigureValue(figure=figure)
+    browser.sign_in(team)
+    browser.fill("programmes.edit_figure", {"name_en": "Women"}, id=figure.id)
+    assert figure.name_en == "Women"
