@@ -174,7 +174,15 @@ def count_endings(over: Rows) -> Sequence[ReportNumber]:
     """Count the companies whose places ended; only the total is public, not how they ended."""
     endings = [(str(row.merged_into_id or row.organisation_id), row.state) for row in over]
     ended = {company: 1 for company, _state in endings}
-    numbers = [ReportNumber(key="companies.ended", value=len(ended), who=ended, hides_zeros=True)]
+    numbers = [
+        ReportNumber(
+            key="companies.ended",
+            value=len(ended),
+            who=ended,
+            hides_zeros=True,
+            always_hides_zeros=True,
+        )
+    ]
     for state in ENDINGS:
         who = {company: 1 for company, ending in endings if ending is state}
         numbers.append(

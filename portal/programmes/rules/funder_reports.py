@@ -23,6 +23,7 @@ class ReportNumber:
     `part_of` another add up to it. With `checks_ends` the value before and the present one are
     each a total of their own, and a public total that `hides_zeros` takes its empty parts along
     where they would give another away; reports that were handed over without stay as they were.
+    With `always_hides_zeros` they go whenever a part does: beside them, what is not told is no 0.
     Everybody knows that the companies that are `closed` bring 0, so they hide nobody; with
     `recalls_closed` nor do those of the reports that were handed over before. An average that
     `omits_closed` has none of them.
@@ -42,6 +43,7 @@ class ReportNumber:
     checks_ends: bool = False
     recalls_closed: bool = False
     hides_zeros: bool = False
+    always_hides_zeros: bool = False
     omits_closed: bool = False
     told: bool | None = None
     start_told: bool | None = None
@@ -183,6 +185,10 @@ def disclosed_keys(
         # A public total is told all the same, so its parts have to go in its place.
         if 0 < len(total.who) < FEWEST or (total.hides_zeros and total.key not in disclosed):
             disclosed -= {each.key for each in numbers if each.part_of == total.key}
+        if total.always_hides_zeros and any(each.key not in disclosed for each in parts):
+            disclosed -= {
+                each.key for each in numbers if each.part_of == total.key and not each.who
+            }
     return disclosed | {each.key for each in numbers if each.public}
 
 

@@ -390,3 +390,17 @@ def test_a_report_that_loses_its_lists_forgets_who_had_closed():
     section = {"rows": [], "numbers": [number]}
     for cleared in (without_lists(section), without_lines(section, {"b"})):
         assert (cleared["numbers"][0]["who"]["b"], cleared["numbers"][0]["closed"]) == (None, [""])
+
+
+def test_zeros_do_not_tell_how_the_one_company_ended_that_went_early(
+    app, browser, session, programme, year, staff
+):
+    *others, dun = (place for place, _entry in year)
+    dun.state = "terminated"
+    for place in others:
+        place.state, place.left_on = "graduated", date(2025, 12, 1)
+    report = made(app, browser, session, programme)
+    in_workbook = {row[1]: row[-1] for row in workbook_of(browser, report)["Numbers"]}
+    for told in (in_workbook, told_in(document_of(browser, report)[1])):
+        endings = ("Graduated", "Finished without graduating", "Left early", "Ended by us")
+        assert [told[f"{ending} in the period"] for ending in endings] == [NOT_TOLD] * 4
