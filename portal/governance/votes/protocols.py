@@ -26,7 +26,7 @@ MOST_NAMED = 3_000
 
 def write_protocol(ballot: Ballot, *, now: datetime) -> bytes:
     """Write the protocol of a vote that was counted."""
-    is_counted = rules.phase(ballot, now=now) in {BallotState.CLOSED, BallotState.CERTIFIED}
+    is_counted = rules.is_counted(ballot, now=now)
     turnout = electorate.turnout(ballot)
     result = read_result(ballot, turnout) if is_counted else None
     if result is None:

@@ -10,9 +10,11 @@ from wtforms.validators import InputRequired, NumberRange
 from portal.governance.meetings.forms.replacement import ReplacedForm
 from portal.governance.votes.forms.ballots import as_id
 from portal.governance.votes.presentation import name_option
+from portal.governance.votes.rules.ballots import is_counted
 from portal.governance.votes.rules.results import written_counts
 from portal.governance.votes.service.results import Counts, read_elected, saved_counts
 from portal.models import Ballot
+from portal.platform.auth.who import request_time
 from portal.web.forms.fields import Label, MaxLength, Prose, WholeField
 from portal.web.forms.form import Form
 from portal.web.forms.ticks import TickField
@@ -75,8 +77,8 @@ class LotsForm(Form):
 
     @classmethod
     def about(cls, ballot: Ballot) -> Self:
-        """Offer those who have as many votes as each other."""
+        """Offer those who have as many votes as each other, once the vote is closed."""
         form = cls()
-        tied = read_elected(ballot).tied
+        tied = read_elected(ballot).tied if is_counted(ballot, now=request_time()) else ()
         form.drawn.choices = [SelectChoice(option.id, name_option(option)) for option in tied]
         return form

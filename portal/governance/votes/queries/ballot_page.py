@@ -64,7 +64,7 @@ def ballot_page(
     rights = sorted(rights, key=lambda right: not policy.votes(actor, right))
     voted = [right.organisation_id for right in rights if right.voted_at]
     turnout = electorate.turnout(ballot)
-    is_counted = phase in {BallotState.CLOSED, BallotState.CERTIFIED}
+    is_counted = rules.is_counted(ballot, now=now)
     certifies = phase is BallotState.CLOSED and policy.certifies(actor, ballot)
     without_vote = set(actor.organisation_ids) - {right.organisation_id for right in rights}
     lacks_vote = phase is BallotState.OPEN and without_vote and not runs

@@ -28,6 +28,11 @@ def phase(ballot: Ballot, *, now: datetime) -> BallotState:
     return ballot.state
 
 
+def is_counted(ballot: Ballot, *, now: datetime) -> bool:
+    """Tell whether what members chose may be read: nobody does before, staff included."""
+    return phase(ballot, now=now) in {BallotState.CLOSED, BallotState.CERTIFIED}
+
+
 def fingerprint(ballot: Ballot) -> str:
     """Return a short hash of a vote and its candidates, to detect changes since a page was read."""
     return short_hash(ballot.version, sorted(option.id for option in ballot.options))

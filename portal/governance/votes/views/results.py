@@ -12,12 +12,9 @@ from portal.governance.votes.queries import ballots as queries
 from portal.governance.votes.queries import electorate
 from portal.governance.votes.rules import ballots as rules
 from portal.governance.votes.service import results as service
-from portal.models import Ballot, BallotState
+from portal.models import Ballot
 from portal.platform import language
 from portal.web.access import allows, current_actor, request_time
-
-#: When what members chose may be read: nobody does before, staff included.
-COUNTED = (BallotState.CLOSED, BallotState.CERTIFIED)
 
 
 @bp.get("/votes/<uuid:id>/protocol")
@@ -25,7 +22,7 @@ COUNTED = (BallotState.CLOSED, BallotState.CERTIFIED)
 def protocol(ballot: Ballot) -> ResponseReturnValue:
     """List who may vote and who did; how, once the vote is closed."""
     page = electorate.voters(ballot, request.args.get("mark"))
-    shows_choices = rules.phase(ballot, now=request_time()) in COUNTED and not ballot.secret
+    shows_choices = rules.is_counted(ballot, now=request_time()) and not ballot.secret
     ids = [row.organisation_id for row in page.rows]
     choices = electorate.choices(ballot, ids) if shows_choices else {}
     return render_template(

@@ -250,6 +250,22 @@ def test_an_election_gives_seats_and_lots_decide_a_tie(
     assert set(session.scalars(sits)) == {ada.id, cai.id}
 
 
+@pytest.mark.parametrize("cancelled", [False, True])
+def test_no_tie_shows_in_an_open_or_cancelled_vote(browser, make, office, vote, members, cancelled):
+    ballot = make.Ballot(kind=BallotKind.ELECTION, seats_body=make.Body(), state="scheduled")
+    people = [make.Person(name=name) for name in ("Ada", "Bo", "Cai")]
+    for person in people:
+        make.BallotOption(ballot=ballot, answer=BallotAnswer.CANDIDATE, person=person)
+    vote(ballot, members[0], people[0])
+    vote(ballot, members[1], people[2])
+    browser.sign_in(office)
+    if cancelled:
+        browser.fill("governance.cancel_ballot", {"reason": "One is missing."}, id=ballot.id)
+        end(ballot)
+    page = browser.get("governance.draw_lots", id=ballot.id)
+    assert [person.name for person in people if person.name in page.main.text] == []
+
+
 def test_nobody_gets_more_votes_than_there_are_seats_to_vote_for(browser, make, office, members):
     ballot = make.Ballot(
         kind=BallotKind.ELECTION, seats_body=make.Body(), seats=2, secret=True,
