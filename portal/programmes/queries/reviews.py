@@ -108,14 +108,21 @@ def reviewer_of(stage: CallStage, person: Person) -> Reviewer | None:
     return db.session.scalar(statement)
 
 
-def progress(stage: CallStage) -> Mapping[tuple[UUID, ReviewState], int]:
-    """Count the reviews of a stage by reviewer and state; open ones only while they are owed."""
+def progress(
+    stage: CallStage, *, actor: Actor | None = None
+) -> Mapping[tuple[UUID, ReviewState], int]:
+    """Count the reviews of a stage by reviewer and state; open ones only while they are owed.
+
+    Those of the `actor`'s own company are left out: the numbers would tell who reads it.
+    """
     statement = (
         select(Review.reviewer_id, Review.state, func.count())
         .join(Review.application)
         .where(Review.stage_id == stage.id, or_(Review.state != ReviewState.ASSIGNED, is_owed()))
         .group_by(Review.reviewer_id, Review.state)
     )
+    if actor:
+        statement = statement.where(actor.is_outside(Application.organisation_id))
     return {(id, state): number for id, state, number in db.session.execute(statement)}
 
 

@@ -40,7 +40,7 @@ def reviewers(stage: CallStage, form: AskReviewersForm) -> ResponseReturnValue:
         over=rules.not_planned(stage.call),
         late=stage.reviews_due_at is not None and stage.reviews_due_at < request_time(),
         reviewers=queries.reviewers(stage),
-        progress=queries.progress(stage),
+        progress=queries.progress(stage, actor=actor),
         applicants=queries.applicants_by_reviewer(stage, actor=actor),
         unknown_ties=assignment_queries.unknown_ties(stage),
         conflicts=all_conflicts,

@@ -66,6 +66,16 @@ def test_staff_read_who_gets_what_before_and_after_but_not_who_reads_their_own(
     assert page.select_one("td details p").text == "Alfa, Beta"
 
 
+def test_the_counts_of_reviewers_do_not_tell_staff_who_read_their_own(browser, make, team, read):
+    read("Alfa", 50, 60, 70)
+    [own] = read("Gamma", 20)
+    make.Affiliation(person=team, organisation=own.application.organisation)
+    browser.sign_in(team)
+    page = browser.get("programmes.reviewers", id=read.stage.id)
+    for column in ("Given", "Done"):
+        assert [cell.text for cell in page.select(f"td[data-label={column}]")] == ["1"] * 3
+
+
 def test_nobody_gets_an_application_of_a_company_they_once_worked_for(
     browser, session, make, stage
 ):
