@@ -110,3 +110,15 @@ def test_nor_a_letter(browser, session, make, team, reviewer):
 def test_the_questions_open_to_blind_reviewers_are_chosen(session, reviewer):
     keys = session.scalars(select(Question.key).where(Question.for_blind_reviewers))
     assert sorted(keys) == ["open", "paper"]
+
+
+def test_nobody_is_promised_that_the_team_reads_blind(browser, make, team, reviewer):
+    promise = "You do not learn who applied."
+    browser.sign_in(reviewer.person)
+    assert promise in browser.get("programmes.accept_reviewing", id=reviewer.id).text
+    of_team = make.Reviewer(stage=reviewer.stage, person=team)
+    browser.sign_in(team)
+    page = browser.get("programmes.reviewers", id=reviewer.stage_id)
+    assert "Zebrafisk" in page.text
+    assert promise not in browser.get("programmes.accept_reviewing", id=of_team.id).text
+    assert "see who applied, even as reviewers" in page.text
