@@ -38,6 +38,11 @@ def certifies(actor: Actor, ballot: Ballot) -> bool:
     return runs(actor, ballot) and actor.id not in {each.person_id for each in ballot.options}
 
 
+def cancels(actor: Actor, ballot: Ballot) -> bool:
+    """Those who run the vote; its candidates only while it is a draft."""
+    return runs(actor, ballot) if ballot.state is BallotState.DRAFT else certifies(actor, ballot)
+
+
 def reads_voters(actor: Actor, ballot: Ballot) -> bool:
     """Those who run the vote; once it is certified, members too."""
     return ballot.state is BallotState.CERTIFIED or runs(actor, ballot)

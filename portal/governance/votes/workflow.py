@@ -19,6 +19,6 @@ BALLOT: Workflow[Ballot, Actor] = Workflow(
     Move(name="certify", label=N_("Certify the protocol"), sources=(S.CLOSED,), target=S.CERTIFIED,
          may=policy.certifies),
     Move(name="cancel", label=N_("Cancel the vote"),
-         sources=(S.DRAFT, S.SCHEDULED, S.OPEN, S.CLOSED), target=S.CANCELLED, may=policy.runs,
+         sources=(S.DRAFT, S.SCHEDULED, S.OPEN, S.CLOSED), target=S.CANCELLED, may=policy.cancels,
          unless=rules.has_result),
 )  # fmt: skip

@@ -128,8 +128,8 @@ def saved_counts(ballot: Ballot) -> dict[str, object]:
 
 
 def require_closed(ballot: Ballot, *, actor: Actor, now: datetime) -> None:
-    """Lock a vote, and refuse unless it waits to be certified."""
-    if not policy.runs(actor, ballot):
+    """Lock a vote, and refuse unless it waits to be certified and the actor may do so."""
+    if not policy.certifies(actor, ballot):
         raise NotAllowed
     lock(ballot)
     queries.read_counts_afresh(ballot)
@@ -214,8 +214,6 @@ def certify(
     `replaces_id` counts only where what the vote named was replaced meanwhile.
     """
     require_closed(ballot, actor=actor, now=now)
-    if not policy.certifies(actor, ballot):
-        raise NotAllowed
     if seen_counts is not None and seen_counts != written_counts(ballot):
         raise Refused(CHANGED)
     if ballot.secret and ballot.used_votes is None:

@@ -146,7 +146,7 @@ def revise_ballot(ballot: Ballot, form: Form) -> ResponseReturnValue:
 
 
 @bp.route("/votes/<uuid:id>/cancel", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.ballot, form=CancelForm, fresh=True)
+@allows(policy.cancels, on=queries.ballot, form=CancelForm, fresh=True)
 def cancel_ballot(ballot: Ballot, form: CancelForm) -> ResponseReturnValue:
     """Cancel a vote, and say why."""
     announced = queries.was_announced(ballot)

@@ -45,7 +45,7 @@ def protocol_document(ballot: Ballot) -> ResponseReturnValue:
 
 
 @bp.route("/votes/<uuid:id>/counts", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.ballot, form=CountsForm)
+@allows(policy.certifies, on=queries.ballot, form=CountsForm)
 def enter_counts(ballot: Ballot, form: CountsForm) -> ResponseReturnValue:
     """Enter what a secret vote in the meeting came to."""
     if not form.accepted:
@@ -58,7 +58,7 @@ def enter_counts(ballot: Ballot, form: CountsForm) -> ResponseReturnValue:
 
 
 @bp.route("/votes/<uuid:id>/lots", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.ballot, form=LotsForm)
+@allows(policy.certifies, on=queries.ballot, form=LotsForm)
 def draw_lots(ballot: Ballot, form: LotsForm) -> ResponseReturnValue:
     """Enter whom the lots gave the last seats."""
     if not form.accepted:

@@ -89,6 +89,38 @@ def test_a_vote_that_got_the_counts_of_another_can_be_cancelled(browser, electio
     assert ballot.state is BallotState.CANCELLED
 
 
+def sign_in_candidate(browser, make, ballot):
+    """Sign in the second candidate, who chairs the assembly."""
+    chair = make.BodySeat(body=ballot.body, person=ballot.options[1].person, role="chair")
+    browser.sign_in(chair.person)
+
+
+def test_a_chair_who_lost_does_not_empty_the_counts(browser, make, election):
+    ballot = election(1)
+    browser.fill(COUNTS, counts(6, 4, 0, 0), id=ballot.id)
+    browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
+    sign_in_candidate(browser, make, ballot)
+    browser.send(COUNTS, counts(0, 0, 0, 0) | {"used": "0"}, id=ballot.id, expect=403)
+    assert "Enter the counts" not in browser.get("governance.ballot", id=ballot.id).main.text
+
+
+def test_a_chair_who_is_tied_enters_no_lots(browser, make, election):
+    ballot = election(1)
+    browser.fill(COUNTS, counts(5, 5, 0, 0), id=ballot.id)
+    sign_in_candidate(browser, make, ballot)
+    browser.send("governance.draw_lots", {"drawn": ballot.options[1].id}, id=ballot.id, expect=403)
+    assert "Enter the lots" not in browser.get("governance.ballot", id=ballot.id).main.text
+
+
+def test_a_chair_who_stands_cancels_only_a_draft(browser, make, election):
+    ballot, why = election(1), {"reason": "It was not held."}
+    sign_in_candidate(browser, make, ballot)
+    browser.send("governance.cancel_ballot", why, id=ballot.id, expect=403)
+    assert "Cancel the vote" not in browser.get("governance.ballot", id=ballot.id).main.text
+    ballot.state = BallotState.DRAFT
+    browser.fill("governance.cancel_ballot", why, id=ballot.id)
+
+
 def test_a_winner_whose_term_is_struck_out_waits_for_no_seat(browser, make, session, election, at):
     ballot = election(1)
     browser.fill(COUNTS, counts(6, 4, 0, 0), id=ballot.id)

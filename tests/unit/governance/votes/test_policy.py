@@ -65,6 +65,7 @@ TABLE = {
     "runs": (OPEN, RUNNING),
     "runs_candidate": (Thing(ballot=OPEN), RUNNING),
     "certifies": (OPEN, RUNNING - {"candidate"}),
+    "cancels": (OPEN, RUNNING - {"candidate"}),
     "reads_voters": (OPEN, RUNNING),
     "names_deputy": (RIGHT, {"representative", "administrator"}),
     "votes": (RIGHT, {"representative", "administrator", "deputy"}),
