@@ -164,6 +164,8 @@ def left_follow_ups(*, actor: Actor, now: datetime) -> DeskQuery | None:
         .join(FollowUp.resolution)
         .join(FollowUp.owner)
         .where(FollowUp.state == FollowUpState.OPEN, has_left(now=now) | stepped_out)
+        .where(~stepped_out_of(Resolution.item_id, actor=actor))
+        .where(~WrittenProcedure.left_by(Resolution.id, actor=actor))
     )
     return gone if policy.office(actor) else gone.where(Resolution.body_id.in_(led))
 

@@ -47,6 +47,9 @@ REPLACED = N_("This was replaced already, by %(number)s.")
 CAME_LATER = Sentence(N_("That was resolved after this meeting. Choose an earlier one, or none."))
 OF_ANOTHER = Sentence(N_("Another body resolved this. Choose one of this body."))
 STEPPED_OUT = Sentence(N_("They stepped out of this item. Choose somebody else."))
+HAS_INTEREST = Sentence(
+    N_("You stepped out of this. Leave it to another who leads the body, or to the office.")
+)
 WHO = Sentence(N_("Choose who sees to it by that day."))
 MEANWHILE = N_(
     "This was written down about the item meanwhile: %(numbers)s. Choose what this replaces, or"
@@ -310,12 +313,29 @@ def why_not_entrusted(resolution: Resolution, follow_up: FollowUp | None) -> Sen
     return None if rules.can_be_entrusted(resolution, follow_up) else NOT_OPEN
 
 
+def open_moves(resolution: Resolution, follow_up: FollowUp | None, *, actor: Actor) -> set[str]:
+    """Return what somebody can do about the task of a resolution: nothing if they stepped out."""
+    moves = (
+        {move.name for move in FOLLOW_UP.open_to(follow_up, actor=actor)} if follow_up else set()
+    )
+    if policy.prepares(actor, resolution) and rules.can_be_entrusted(resolution, follow_up):
+        moves.add("entrust")
+    return set() if moves and actor.id in queries.people_who_left(resolution) else moves
+
+
+def require_impartial(resolution: Resolution, *, actor: Actor) -> None:
+    """Refuse whoever stepped out of a resolution: they may still read it as a member."""
+    if actor.id in queries.people_who_left(resolution):
+        raise NotAllowed(HAS_INTEREST)
+
+
 def entrust(
     resolution: Resolution, owner_id: UUID, due_on: date | None, *, actor: Actor, now: datetime
 ) -> None:
     """Reassign the follow-up of a resolution and set its due date."""
     if not policy.prepares(actor, resolution):
         raise NotAllowed
+    require_impartial(resolution, actor=actor)
     lock(resolution)
     follow_up = queries.follow_up_of(resolution)
     if reason := why_not_entrusted(resolution, follow_up):
@@ -337,6 +357,7 @@ def entrust(
 
 def finish(follow_up: FollowUp, *, note: str, actor: Actor, now: datetime) -> None:
     """Say that what a resolution asks for is done."""
+    require_impartial(follow_up.resolution, actor=actor)
     close(follow_up, "finish", actor=actor, now=now)
     follow_up.note = note
     audit.record(ResolutionAction.DONE, follow_up.resolution, actor=actor, now=now)
@@ -344,6 +365,7 @@ def finish(follow_up: FollowUp, *, note: str, actor: Actor, now: datetime) -> No
 
 def drop(follow_up: FollowUp, *, actor: Actor, now: datetime) -> None:
     """Say that what a resolution asks for is no longer needed."""
+    require_impartial(follow_up.resolution, actor=actor)
     close(follow_up, "drop", actor=actor, now=now)
     notify_former_owner(follow_up, actor=actor, now=now)
     audit.record(ResolutionAction.DROPPED, follow_up.resolution, actor=actor, now=now)
@@ -359,6 +381,7 @@ def close(follow_up: FollowUp, move: str, *, actor: Actor, now: datetime) -> Non
 
 def reopen(follow_up: FollowUp, *, actor: Actor, now: datetime) -> None:
     """Say that something is to be done after all, while its resolution holds."""
+    require_impartial(follow_up.resolution, actor=actor)
     lock(follow_up.resolution)
     lock(follow_up)
     if reason := why_not_in_force(follow_up.resolution):

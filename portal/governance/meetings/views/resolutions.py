@@ -7,7 +7,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.governance.blueprint import bp
-from portal.governance.meetings import policy, rules
+from portal.governance.meetings import policy
 from portal.governance.meetings.forms.minutes import FinishForm, OwnerForm
 from portal.governance.meetings.queries import resolutions as queries
 from portal.governance.meetings.queries.resolutions import ResolutionFilter
@@ -84,7 +84,7 @@ def resolution(resolution: Resolution) -> ResponseReturnValue:
     actor = find_actor_if_known()
     follow_up = queries.follow_up_of(resolution)
     around = queries.neighbours(resolution, actor=actor)
-    moves = FOLLOW_UP.open_to(follow_up, actor=actor) if actor and follow_up else []
+    moves = service.open_moves(resolution, follow_up, actor=actor) if actor else set()
     return render_template(
         "governance/resolutions/resolution.html",
         resolution=resolution,
@@ -94,11 +94,9 @@ def resolution(resolution: Resolution) -> ResponseReturnValue:
         votes=queries.named_votes(resolution, actor=actor),
         follow_up=follow_up,
         is_inside=bool(moves) or policy.reads_follow_up(actor, resolution),
-        moves={move.name for move in moves},
-        entrusts=actor is not None
-        and policy.prepares(actor, resolution)
-        and rules.can_be_entrusted(resolution, follow_up),
-        form=FinishForm.about(follow_up) if moves else None,
+        moves=moves,
+        entrusts="entrust" in moves,
+        form=FinishForm.about(follow_up) if follow_up and moves else None,
     )
 
 

@@ -170,6 +170,40 @@ def test_what_everybody_reads_they_read_too(browser, session, past_meeting, loan
     browser.get("governance.resolution", id=resolution.id)
 
 
+@pytest.mark.parametrize(
+    "deed", ["drop_follow_up", "finish_follow_up", "reopen_follow_up", "entrust_resolution"]
+)
+def test_a_chair_who_reads_it_as_a_member_has_no_say_in_its_task(
+    browser, session, make, board, loan, per, eva, deed
+):
+    chair = make.colleague(make.voting_member())
+    make.BodySeat(body=board, person=chair, role=SeatRole.CHAIR)
+    browser.fill("governance.step_out", {"person_id": str(chair.id)}, id=loan.id)
+    resolve(browser, loan, audience="members", owner_id=str(per.id))
+    id = session.scalars(select(Resolution.id)).one()
+    if deed == "reopen_follow_up":
+        browser.press("governance.resolution", "No longer needed", id=id)
+    browser.sign_in(chair)
+    page = browser.get("governance.resolution", id=id)
+    browser.send(f"governance.{deed}", {"owner_id": str(eva.id)}, id=id, expect=403)
+    assert not page.select("main form, main a[href$=owner]")
+
+
+@pytest.mark.parametrize("in_writing", [False, True])
+def test_nor_does_the_desk_ask_them_who_sees_to_its_task(browser, make, loan, elect, in_writing):
+    chair, item = elect("Cato Lie", SeatRole.CHAIR), None if in_writing else loan
+    resolution = make.Resolution(body=chair.body, item=item, audience="everybody")
+    make.FollowUp(resolution=resolution)
+    browser.sign_in(chair.person)
+    assert "Choose who sees to" in browser.get("site.desk").text
+    if in_writing:
+        procedure = make.WrittenProcedure(body=chair.body, state="decided", resolution=resolution)
+        make.WrittenAnswer(procedure=procedure, seat=chair, choice="stepped_out")
+    else:
+        make.Recusal(item=loan, person=chair.person)
+    assert "Choose who sees to" not in browser.get("site.desk").text
+
+
 def test_their_copy_of_their_data_says_no_more(browser, app, session, loan, per, kari):
     browser.fill("governance.step_out", {"person_id": str(per.id)}, id=loan.id)
     from portal.platform import personal_data  # noqa: PLC0415
