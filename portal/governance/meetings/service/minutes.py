@@ -22,7 +22,7 @@ from portal.governance.meetings.queries.members import (
     votes_of_member,
     votes_on,
 )
-from portal.governance.meetings.queries.minutes import attendances, latest_minutes
+from portal.governance.meetings.queries.minutes import attendances, has_stepped_out, latest_minutes
 from portal.governance.meetings.service.corrected_seats import align_attendance
 from portal.governance.meetings.service.letters import MINUTES, write_later
 from portal.governance.meetings.workflow import MEETING
@@ -58,6 +58,10 @@ NO_VOTE = N_(
     "“%(title)s” says how %(name)s voted, who was not there for it or had no vote. Correct who"
     " came, or correct the resolution."
 )
+NOT_YOURS = Sentence(
+    N_("An item that you stepped out of has to be corrected first. Ask another who leads the body,"
+       " or the office, to send the minutes.")
+)  # fmt: skip
 CORRECTED = Sentence(N_("The minutes were corrected meanwhile. Read them again first."))
 CORRECT_FIRST = Sentence(N_("Somebody asked for a correction. Open the minutes and answer it."))
 
@@ -85,8 +89,7 @@ def send(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MeetingMinutes
     align_attendance(meeting, now=now)
     before = latest_minutes(meeting)
     resolved = queries.resolutions_of([item.id for item in meeting.items])
-    require_quorum(meeting, resolved, now=now)
-    require_voters(meeting, resolved, now=now)
+    require_valid_resolutions(meeting, resolved, actor=actor, now=now)
     there, out = attendances(meeting), stepped_out_to_name(meeting, now=now)
     minutes = MeetingMinutes(
         meeting=meeting, number=before.number + 1 if before else 1, created_at=now,
@@ -195,6 +198,24 @@ def forget_counts(meeting: BodyMeeting) -> None:
     db.session.execute(
         members.values(approved_name=None, approved_name_key=None, approved_votes=None)
     )
+
+
+def require_valid_resolutions(
+    meeting: BodyMeeting,
+    resolved: Mapping[UUID, Sequence[Resolution]],
+    *,
+    actor: Actor,
+    now: datetime,
+) -> None:
+    """Refuse resolutions that do not fit who came; whoever stepped out of one is not told why."""
+    for item_id, resolutions in resolved.items():
+        try:
+            require_quorum(meeting, {item_id: resolutions}, now=now)
+            require_voters(meeting, {item_id: resolutions}, now=now)
+        except Refused as refusal:
+            if has_stepped_out(item_id, actor.id):
+                raise Refused(NOT_YOURS) from refusal
+            raise
 
 
 def require_quorum(

@@ -393,6 +393,24 @@ def test_a_chair_who_stepped_out_reads_no_request_while_the_minutes_are_correcte
         assert ("2 million" in browser.get("governance.meeting", id=past_meeting.id).text) is reads
 
 
+@pytest.mark.parametrize(("came", "secret"), [(1, "A million"), (2, "how Per Dahl voted")])
+def test_minutes_that_cannot_be_sent_tell_nothing_to_a_chair_who_stepped_out(
+    browser, session, loan, kari, eva, per, elect, came, secret
+):
+    chair = elect("Cato Lie", SeatRole.CHAIR).person
+    seat_of = {seat.person: seat.id for seat in seats(session, loan.meeting)}
+    browser.fill("governance.step_out", {"person_id": str(chair.id)}, id=loan.id)
+    resolve(browser, loan, title="A million", **{f"vote_{seat_of[per].hex}": "no"})
+    there = [str(seat_of[person]) for person in (kari, eva)[:came]]
+    browser.fill("governance.meeting_attendance", {"there": there}, id=loan.meeting_id)
+    for person, reads in ((kari, True), (chair, False)):
+        browser.sign_in(person)
+        page = browser.press(
+            "governance.meeting", "Send the minutes", id=loan.meeting_id, expect=409
+        )
+        assert (secret in page.text) is reads
+
+
 def test_why_a_proposal_is_taken_back_is_not_for_who_stepped_out(
     browser, make, board, elect, kari, eva, mails
 ):
