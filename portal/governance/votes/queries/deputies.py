@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, exists, or_, select
+from sqlalchemy import ColumnElement, Row, exists, select
 from sqlalchemy.orm import joinedload
 
 from portal.extensions import db
@@ -70,13 +70,15 @@ def deputies_of(person_id: UUID, *, now: datetime) -> Sequence[BallotDeputy]:
     return db.session.scalars(rows.order_by(BallotDeputy.id)).all()
 
 
-def represents_any(person_id: UUID, *, now: datetime) -> bool:
-    """Tell whether somebody may bind an organisation now."""
-    binding = select(Affiliation.id).where(
+def represents_any(person_id: UUID, *, voting_in: Ballot | None = None, now: datetime) -> bool:
+    """Tell whether somebody may bind an organisation now, perhaps one that has a vote."""
+    binding = select(Affiliation.organisation_id).where(
         Affiliation.person_id == person_id,
         Affiliation.role.in_(BINDING),
         *in_force(Affiliation, now=now),
     )
+    if voting_in:
+        binding = select(select_entitled(voting_in, binding).c.organisation_id)
     return db.session.scalar(binding.limit(1)) is not None
 
 
@@ -98,13 +100,4 @@ def outside_deputy(ballot: Ballot, address: str, *, now: datetime) -> Person | N
         Person.email == address, Person.state == PersonState.ACTIVE, Person.verified_at.is_not(None)
     )
     person = db.session.scalar(query)
-    if person is None:
-        return None
-    bound = (
-        select(Affiliation.organisation_id)
-        .where(Affiliation.person_id == person.id, Affiliation.role.in_(BINDING))
-        .where(Affiliation.starts_at <= now)
-        .where(or_(Affiliation.ends_at.is_(None), Affiliation.ends_at > now))
-    )
-    may_vote = db.session.execute(select(select_entitled(ballot, bound).c.organisation_id)).first()
-    return person if may_vote else None
+    return person if person and represents_any(person.id, voting_in=ballot, now=now) else None

@@ -86,10 +86,11 @@ def release_with_affiliation(person_id: UUID, organisation_id: UUID, *, now: dat
 
 
 def stays_deputy(deputy: BallotDeputy, *, left_id: UUID, now: datetime) -> bool:
-    """Tell whether a deputy left another organisation, and belongs to this or speaks for one."""
+    """Tell whether a deputy left another organisation, and is of this or speaks for a voter."""
     theirs, person_id = deputy.organisation_id, deputy.person_id
     return theirs != left_id and (
-        is_affiliated(person_id, theirs, now=now) or queries.represents_any(person_id, now=now)
+        is_affiliated(person_id, theirs, now=now)
+        or queries.represents_any(person_id, voting_in=deputy.ballot, now=now)
     )
 
 

@@ -86,6 +86,22 @@ def test_a_deputy_from_elsewhere_stays_while_they_represent_a_member(browser, ma
     browser.get("governance.cast_vote", id=ballot.id, slug="strime", expect=200 if stays else 404)
 
 
+@pytest.mark.both_databases
+def test_a_company_that_is_no_member_keeps_nobody_a_deputy(browser, session, make, ballot):
+    role = make.Affiliation(organisation=make.voting_member(), role="representative")
+    kim, other = role.person, role.organisation
+    make.Affiliation(person=kim, organisation=make.Organisation(), role="administrator")
+    make.MembershipTerms(outside_deputies=True)
+    browser.fill("governance.name_deputy", {"address": kim.email}, id=ballot.id, slug="strime")
+    browser.sign_in(make.colleague(other))
+    browser.send("members.end_affiliation", slug=other.slug, id=role.id)
+    browser.sign_in(kim)
+    answer = {"chosen": str(ballot.options[0].id)}
+    browser.send("governance.cast_vote", answer, id=ballot.id, slug="strime", expect=404)
+    told = select(OutgoingMail.id).where(OutgoingMail.subject.startswith("Strime has no deputy"))
+    assert session.scalar(told)
+
+
 def test_a_deputy_hears_the_new_day_of_a_secret_vote(browser, session, make, strime, cai):
     ballot = make.ballot(secret=True, opens_at=days(10), closes_at=days(10.1))
     browser.sign_in(make.colleague(strime))
