@@ -333,6 +333,8 @@ def hand_on(
     sits_for = organisation.id if organisation else own_organisation(person, seat, others, now=now)
     terms = replace(terms, organisation_id=sits_for)
     following = give_seat(seat.body, person, terms, actor=actor, now=now)
+    if following.deputy_of_id in {each.id for each in others}:
+        raise Mistake("email", OWN_DEPUTY)
     for earlier in (*dropped_successors(seat, now=now), seat, *others):
         carry_over(earlier, following, now=now)
     answer_request(following, actor=actor, now=now)

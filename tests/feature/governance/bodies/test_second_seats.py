@@ -30,6 +30,24 @@ def test_nobody_becomes_their_own_deputy(office, session, make, group):
     assert [each.ends_at for each in seats(session, body=group)] == [None]
 
 
+def test_the_seat_of_a_deputy_is_not_handed_on_to_their_member(office, session, make, group):
+    seat = make.BodySeat(body=group)
+    deputy = make.BodySeat(body=group, deputy_of=seat)
+    answers = {"email": seat.person.email}
+    page = office.fill("governance.hand_on_seat", answers, id=deputy.id, expect=422)
+    assert "Nobody is their own deputy." in page.text
+    assert [each.ends_at for each in seats(session, body=group)] == [None, None]
+
+
+def test_a_member_whose_successor_is_named_follows_their_deputy(office, session, make, group):
+    seat, successor = make.BodySeat(body=group), make.Person()
+    deputy = make.BodySeat(body=group, deputy_of=seat, ends_at=days(20))
+    for held, person in ((seat, successor), (deputy, seat.person)):
+        answers = {"email": person.email, "starts_on": f"{days(30):%F}"}
+        office.fill("governance.hand_on_seat", answers, id=held.id)
+    assert seats(session, person=seat.person)[-1].deputy_of.person == successor
+
+
 @pytest.mark.parametrize("in_person", [False, True])
 def test_an_organisation_ends_no_seat_that_its_successor_has_for_somebody_else(
     browser, session, make, group, in_person
