@@ -39,6 +39,24 @@ def test_members_stay_asked_once_it_has_opened(browser, make):
     assert "the members stay asked" in page.text
 
 
+@pytest.mark.parametrize("field", ["asks_members", "bodies"])
+@pytest.mark.parametrize(
+    ("audience", "is_sent", "status"),
+    [("body", True, 422), ("body", False, 302), ("members", True, 302)],
+)
+def test_asking_more_gives_sent_answers_no_new_readers(
+    browser, make, field, audience, is_sent, status
+):
+    board, other = make.Body(), make.Body()
+    asked = make.Consultation(audience=audience, asks_members=False, bodies=[board])
+    make.ConsultationResponse(consultation=asked, sent_at=clock.now() if is_sent else None)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("governance.edit_consultation", {"title_en": "What now?"}, id=asked.id)
+    more = {field: [str(board.id), str(other.id)] if field == "bodies" else "y"}
+    page = browser.fill("governance.edit_consultation", more, id=asked.id, expect=status)
+    assert bool(page.select(f"#{field}-error")) is (status == 422)
+
+
 def test_a_body_stays_asked_once_it_has_opened(browser, make):
     consultation = make.Consultation(opens_on=today(), bodies=[make.Body()])
     browser.sign_in(make.staff("membership"))

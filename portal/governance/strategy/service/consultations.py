@@ -42,6 +42,10 @@ BODIES_STAY_ASKED = Sentence(N_("It has opened, so the bodies that were ticked s
 READERS_STAY = Sentence(
     N_("Somebody has answered already, so you cannot choose a wider group of readers.")
 )
+NO_MORE_ASKED = Sentence(
+    N_("Somebody has answered already, and whoever you add would read it. Ask them in another"
+       " consultation.")
+)  # fmt: skip
 TOLD_ALREADY = Sentence(N_("What became of it is published, and its givers were told."))
 ASKED_ELSEWHERE = Sentence(
     N_("Another consultation of that year asks already how satisfied members are.")
@@ -138,6 +142,7 @@ def edit_consultation(
         if rules.has_opened(consultation, now=now):
             require_still_asked(consultation, terms, bodies)
             require_no_wider_audience(consultation, terms.audience)
+            require_no_new_readers(consultation, terms, bodies)
     require_free_year(consultation, terms.closes_on.year)
     if terms.closes_on != consultation.closes_on:  # it may take answers again
         consultation.asked_count = consultation.answered_count = None
@@ -165,6 +170,19 @@ def require_no_wider_audience(consultation: Consultation, audience: GovernanceAu
     is_wider = widening.index(audience) > widening.index(consultation.audience)
     if is_wider and queries.count_turnout(consultation).answered:
         raise Mistake("audience", READERS_STAY)
+
+
+def require_no_new_readers(
+    consultation: Consultation, terms: ConsultationTerms, bodies: Collection[Body]
+) -> None:
+    """Refuse to ask more once answers were sent that only those who are asked read."""
+    is_private = consultation.audience is GovernanceAudience.BODY
+    if not is_private or not queries.count_turnout(consultation).answered:
+        return
+    if any(body not in consultation.bodies for body in bodies):
+        raise Mistake("bodies", NO_MORE_ASKED)
+    if terms.asks_members and not consultation.asks_members:
+        raise Mistake("asks_members", NO_MORE_ASKED)
 
 
 def require_possible_days(
