@@ -31,6 +31,22 @@ def test_the_answer_form_says_who_reads_the_answers(browser, make, audience, rea
     assert readers in browser.get("governance.consultation_response", id=voice.id).main.text
 
 
+def test_the_answer_form_says_what_is_read_before_the_office_publishes(browser, make):
+    member, asked = make.voting_member(), make.Consultation(audience="body")
+    voice = make.ConsultationResponse(consultation=asked, organisation=member, sent_at=clock.now())
+    thought = make.ConsultationAnswer(response=voice, question__consultation=asked)
+    rating = make.ConsultationQuestion(consultation=asked, kind="rating")
+    make.ConsultationAnswer(response=voice, question=rating, text="", number=2)
+    browser.sign_in(make.staff("membership"))
+    assert thought.text in browser.get("governance.consultation_thoughts", id=asked.id).text
+    browser.sign_in(make.colleague(member))
+    form = browser.get("governance.consultation_response", id=voice.id).main.text
+    asked.closes_on = today() - timedelta(days=1)
+    assert "2 of 5" in browser.get("governance.consultation", id=asked.id).main.text
+    assert "as soon as you send it" in form
+    assert "automatically after the last day" in form
+
+
 def test_members_stay_asked_once_it_has_opened(browser, make):
     consultation = make.Consultation(opens_on=today(), bodies=[make.Body()])
     browser.sign_in(make.staff("membership"))
