@@ -33,7 +33,7 @@ class BallotPage:
     was elected and found no empty seat. `reads_earlier` says that they may read what it replaces.
     `without_voters` tells those who prepare it that no member could vote.
     `voted_as` says under which name their organisations without a vote cast it before a merge.
-    `obstacle` is why it cannot be announced.
+    `obstacle` is why it cannot be announced. `stands` says that they run it and are a candidate.
     """
 
     phase: BallotState
@@ -43,6 +43,7 @@ class BallotPage:
     result: Result | None
     moves: frozenset[str]
     runs: bool
+    stands: bool
     reads_voters: bool
     history: PageOfRows | None
     counts: str
@@ -79,6 +80,7 @@ def ballot_page(
         result=read_result(ballot, turnout) if is_counted else None,
         moves=frozenset(moves | {"certify"} if certifies else moves),
         runs=runs,
+        stands=runs and not policy.certifies(actor, ballot),
         reads_voters=policy.reads_voters(actor, ballot),
         history=audit.timeline(ballot, mark, internal=True, most=10) if runs else None,
         counts=written_counts(ballot),

@@ -121,6 +121,20 @@ def test_a_chair_who_stands_cancels_only_a_draft(browser, make, election):
     browser.fill("governance.cancel_ballot", why, id=ballot.id)
 
 
+@pytest.mark.parametrize(
+    ("state", "words"),
+    [(BallotState.DRAFT, "not a candidate enters"), (BallotState.SCHEDULED, "so others count")],
+)
+def test_a_chair_who_stands_reads_that_others_count(browser, make, election, state, words):
+    ballot = election(1)
+    ballot.state = state
+    assert words not in str(browser.get("governance.ballot", id=ballot.id))
+    sign_in_candidate(browser, make, ballot)
+    page = browser.get("governance.ballot", id=ballot.id)
+    assert "you enter its counts" not in str(page)
+    assert words in str(page)
+
+
 def test_a_winner_whose_term_is_struck_out_waits_for_no_seat(browser, make, session, election, at):
     ballot = election(1)
     browser.fill(COUNTS, counts(6, 4, 0, 0), id=ballot.id)
