@@ -121,3 +121,8 @@ def test_sent_answers_get_no_wider_audience(browser, make, before, after, is_sen
     make.ConsultationResponse(consultation=asked, sent_at=clock.now() if is_sent else None)
     browser.sign_in(make.staff("membership"))
     browser.fill("governance.edit_consultation", {"audience": after}, id=asked.id, expect=status)
+
+
+def test_the_office_is_warned_that_readers_cannot_be_added_later(browser, make):
+    browser.sign_in(make.staff("membership"))
+    assert "only choose fewer readers" in browser.get("governance.make_consultation").main.text

@@ -70,7 +70,10 @@ class ConsultationForm(TextsForm):
     audience = SelectField(
         _("Who reads what came in"),
         coerce=WordField(GovernanceAudience),
-        description=_("Numbers once it is closed, thoughts once you say what became of them."),
+        description=_(
+            "Numbers once it is closed, thoughts once you say what became of them."
+            " After the first answer you can only choose fewer readers, and cannot undo that."
+        ),
     )
     offered: dict[UUID, Body]
 
