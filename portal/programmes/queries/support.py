@@ -208,10 +208,16 @@ def still_taken_back(place: Participation) -> Sequence[tuple[AidEntry, int]]:
         if entry.created_at > settled_at and part_of(entry) is None and not entry.grantor:
             anew[entry.scheme_id, EURO] += entry.cents
             anew[entry.scheme_id, KRONER] += entry.amount if entry.currency == KRONER else 0
+    mistaken = {  # without this, a 0 says only that nothing was used
+        entry.scheme_id
+        for entry in entries
+        if entry.kind is AidKind.REVERSED and entry.created_at > settled_at and not entry.grantor
+    }
     corrected = {  # a worth that is entered anew replaces the whole of the old one
         (entry.scheme_id, part_of(entry))
         for entry in entries
         if entry.kind is AidKind.EARLIER and entry.created_at > settled_at
+        if entry.cents or entry.scheme_id in mistaken
     }
     for back in entries:
         if (back.scheme_id, part_of(back)) in corrected:

@@ -296,6 +296,19 @@ def test_aid_from_others_does_not_lessen_what_returns(browser, session, make):
     assert sum(session.scalars(select(AidEntry.cents))) == 3_500_00
 
 
+def test_a_0_for_a_place_that_was_not_used_lets_its_aid_return(app, browser, session, make):
+    [old] = old_places(browser, make, 1)
+    make.AidHistory(organisation_id=old.organisation_id)
+    old.cohort.held = 1
+    enter(browser, old, "3000")
+    browser.fill("programmes.end_participation", WHY, id=old.id)
+    browser.fill("programmes.settle_aid", WHY | {"amount": "3000"}, id=old.id)
+    assert made(app, browser, session, old.cohort.programme).content["without_aid"] == 1
+    enter(browser, old, "0")
+    browser.send("programmes.readmit", WHY | {"declared": "y"}, id=old.id)
+    assert sum(session.scalars(select(AidEntry.cents))) == 3_000_00
+
+
 def test_who_may_sign_hears_of_the_return(browser, another_browser, session, make, place, head):
     place.responsible = per = make.colleague(place.organisation, "member")
     browser.fill("programmes.leave_cohort", WHY, id=place.id)
