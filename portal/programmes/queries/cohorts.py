@@ -312,7 +312,9 @@ def nothing_to_sign(cohort: Cohort) -> Sequence[Participation]:
         Offer.application_id == Participation.application_id, Offer.state == OfferState.ACCEPTED
     )
     entered = exists().where(
-        AidEntry.about_type == Participation.__tablename__, AidEntry.about_id == Participation.id
+        AidEntry.about_type == Participation.__tablename__,
+        AidEntry.about_id == Participation.id,
+        AidEntry.grantor == "",
     )
     statement = select(Participation).where(
         Participation.cohort_id == cohort.id,

@@ -176,6 +176,18 @@ def test_aid_from_others_does_not_say_what_a_place_is_worth(app, browser, sessio
     assert made(app, browser, session, old.cohort.programme).content["without_aid"] == 1
 
 
+@pytest.mark.parametrize("is_taken_back", [False, True])
+def test_aid_from_others_leaves_the_agreement_to_be_signed(browser, session, make, is_taken_back):
+    [old] = old_places(browser, make, 1)
+    enter(browser, old, "500", grantor="The county")
+    if is_taken_back:
+        browser.fill("aid.take_back", WHY, id=session.scalar(select(AidEntry.id)))
+    browser.fill("programmes.write_agreement", {"text_en": "We help."}, id=old.cohort_id)
+    assert old.agreement
+    sign(browser, make.colleague(old.organisation, "administrator"), old)
+    assert old.signed_at
+
+
 def test_aid_that_moves_to_another_company_is_a_change(app, browser, session, make):
     wrong, right = old_places(browser, make, 2)
     enter(browser, wrong, "3000")
