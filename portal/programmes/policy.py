@@ -354,6 +354,11 @@ def reads_staff_notes(actor: Actor, session: MentorSession) -> bool:
     return holds(actor, session) or (guides(actor, place) if place else runs_programmes(actor))
 
 
+def takes_back_report(actor: Actor, session: MentorSession) -> bool:
+    """The mentor, and the programme team, except for an organisation of their own."""
+    return reads_staff_notes(actor, session)  # they go with the time
+
+
 def resolves_dispute(actor: Actor, session: MentorSession) -> bool:
     """The programme team, except those who were to meet themselves."""
     return runs_programmes(actor) and not meets(actor, session)

@@ -234,7 +234,7 @@ MENTOR_SESSION: Workflow[MentorSession, Actor] = Workflow(
     Move(name="cancel", label=N_("Cancel this time"), sources=(H.BOOKED,), target=H.CANCELLED,
          may=policy.portal_or_arranges, unless=session_rules.already_begun),
     Move(name="take_back", label=N_("Take back"), sources=(H.HELD, H.MISSED), target=H.CANCELLED,
-         may=policy.hosts, unless=session_rules.relied_on),
+         may=policy.takes_back_report, unless=session_rules.relied_on),
     Move(name="hold", label=N_("It took place"), sources=(H.BOOKED, H.HELD, H.MISSED),
          target=H.HELD, may=policy.meets, unless=session_rules.not_reported),
     Move(name="miss", label=N_("It did not take place"), sources=(H.BOOKED, H.HELD, H.MISSED),

@@ -82,6 +82,7 @@ TABLE = {
     "arranges": (SESSION, COMPANY | TEAM | {"nobody's"}),
     "portal_or_hosts": (SESSION, TEAM | {"nobody's", "portal"}),
     "portal_or_arranges": (SESSION, COMPANY | TEAM | {"nobody's", "portal"}),
+    "takes_back_report": (SESSION, IMPARTIAL | {"nobody's"}),
     "resolves_dispute": (SESSION, IMPARTIAL),
     "reads_staff_notes": (SESSION, IMPARTIAL | {"nobody's"}),
 }

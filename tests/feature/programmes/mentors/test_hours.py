@@ -306,6 +306,18 @@ def test_the_company_takes_back_nothing_and_its_answer_holds_a_time(
     assert reported.state is SessionState.HELD
 
 
+def test_staff_take_back_no_reported_time_of_their_own_company(
+    browser, make, reported, company, team
+):
+    make.Affiliation(person=team, organisation=company)
+    browser.sign_in(team)
+    browser.send("mentors.cancel", id=reported.id, expect=403)
+    assert not browser.get("mentors.session", id=reported.id).main.find("a", string="Take back")
+    browser.sign_in(make.staff("programmes"))
+    browser.fill("mentors.cancel", id=reported.id)
+    assert reported.state is SessionState.CANCELLED
+
+
 def test_nobody_else_touches_a_time(browser, make, booked, cohort):
     rival = make.Participation(cohort=cohort, state=ParticipationState.ACTIVE)
     browser.sign_in(make.colleague(rival.organisation, "administrator"))
