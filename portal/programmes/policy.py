@@ -361,7 +361,9 @@ def takes_back_report(actor: Actor, session: MentorSession) -> bool:
 
 def resolves_dispute(actor: Actor, session: MentorSession) -> bool:
     """The programme team, except those who were to meet themselves."""
-    return runs_programmes(actor) and not meets(actor, session)
+    place = session.participation
+    is_impartial = guides(actor, place) if place else runs_programmes(actor)
+    return is_impartial and not holds(actor, session)
 
 
 def checks_figures(actor: Actor, figures: CompanyFigures) -> bool:

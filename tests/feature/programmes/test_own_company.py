@@ -89,6 +89,22 @@ def test_a_place_that_stays_with_a_duplicate_is_the_own_company_s(
     browser.get("programmes.settle_aid", id=place.id, expect=403)
 
 
+def test_so_is_a_disputed_hour_that_stays_with_one(app, browser, session, make, team, twice):
+    cohort = make.Cohort()
+    _own, place = (make.Participation(cohort=cohort, organisation=each) for each in twice)
+    hour = make.MentorSession(
+        participation=place, state=SessionState.HELD, starts_at=days(-3), company_said="mentor",
+        mentor_said=SessionWord.HELD, mentor_confirmed_at=days(-2),
+    )  # fmt: skip
+    merge_organisations(app, session, make, *twice)
+    answers = {"counts": "mentor", "minutes": "60", "reason": "Nobody came."}
+    browser.sign_in(team)
+    browser.send("mentors.settle", answers, id=hour.id, expect=403)
+    browser.sign_in(make.staff("programmes"))
+    browser.fill("mentors.settle", answers, id=hour.id)
+    assert hour.state is SessionState.MISSED
+
+
 def test_so_is_an_application_that_stays_with_one(app, browser, session, make, team, twice):
     call = make.Call(closed=True)
     _own, stays = (make.Application(call=call, organisation=each, sent=True) for each in twice)
