@@ -32,6 +32,7 @@ from portal.platform.cluster import today
 from portal.platform.exchange_rates import KRONER
 
 GIVEN_BACK = Sentence(N_("The place was given back."))
+NOT_GRANTED = Sentence(N_("This place counts as aid to the company, which cannot be granted now."))
 WRITE_TO_US = N_("%(reason)s Write to us, and we see what can be done.")
 #: An event, and a kind of ticket.
 PLACE = "%(event)s, %(ticket)s"
@@ -93,7 +94,7 @@ def grant(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
         return
     names = {"event": Bilingual.of(delegate.event, "title"), "ticket": Bilingual.of(ticket, "name")}
     words = AidWords(scheme=ticket.aid_scheme, purpose=in_both(Sentence(PLACE, names)))
-    with advice_on_refusal(actor):
+    with advice_on_refusal(actor, company):
         value = AidValue.of(ticket.aid_ore, KRONER, on=today(now=now))
         ledger.grant(company, value, words, about=delegate, actor=actor, now=now)
 
@@ -106,7 +107,7 @@ def grant_all(registration: Registration, *, actor: Actor, now: datetime) -> Non
         if ticket.aid_ore and ticket.aid_scheme:
             sums[ticket.aid_scheme] += ticket.aid_ore
     if sums and len(places) > 1 and registration.organisation:
-        with advice_on_refusal(actor):
+        with advice_on_refusal(actor, registration.organisation):
             day = today(now=now)
             values = {scheme: AidValue.of(ore, KRONER, on=day) for scheme, ore in sums.items()}
             require_room(registration.organisation, values, now=now)
@@ -131,15 +132,17 @@ def names_sharing_room(
 
 
 @contextmanager
-def advice_on_refusal(actor: Actor) -> Iterator[None]:
-    """Ask a company whose aid is refused to write to the office."""
+def advice_on_refusal(actor: Actor, company: Organisation | None = None) -> Iterator[None]:
+    """Ask a company whose aid is refused to write to the office; its guests are not told why."""
     try:
         yield
     except Refused as refusal:
         if actor.is_staff_of_any:
             raise
+        is_theirs = company is not None and actor.belongs_to(survivor_of(company).id)
+        reason = refusal.reason if is_theirs else NOT_GRANTED
         # A refusal stores nothing, so the office hears of it only from them.
-        raise Refused(Sentence(WRITE_TO_US, {"reason": refusal.reason})) from None
+        raise Refused(Sentence(WRITE_TO_US, {"reason": reason})) from None
 
 
 def take_back(delegate: Delegate, *, actor: Actor, now: datetime) -> None:

@@ -5,6 +5,7 @@ import re
 import pytest
 from sqlalchemy import select
 
+from portal.events.mails.letters import offer_token
 from portal.models import Affiliation, AidEntry, ExchangeRate
 from tests.factories import days
 
@@ -77,3 +78,23 @@ def test_a_refused_approval_of_several_says_which_places_took_the_room(
     page = browser.send("events.deal_with_ticked", {"ids": ids}, slug=stand.event.slug, expect=409)
     assert re.search("If Ola, Liv had been approved: .* has room for .*10,000", page.text)
     assert session.scalar(select(AidEntry.id)) is None
+
+
+def test_a_guest_of_a_company_is_not_told_how_much_room_it_has(app, browser, make, firm, stand):
+    large = make.ticket(stand.event, 1, aid_ore=60_000_00, aid_scheme=stand.aid_scheme)
+    first, guest = make.delegate(large), make.Person()
+    place = make.delegate(large, "waitlisted", organisation=firm, person=guest, email=guest.email)
+    browser.sign_in(make.staff("events"))
+    browser.send("events.withdraw", id=first.id)
+    with app.app_context():
+        token = offer_token(place)
+    browser.sign_in(guest)
+    browser.get("aid.account", slug=firm.slug, expect=404)
+    pages = [
+        browser.press("events.answer_offer", "Accept the place", token=token, expect=409),
+        browser.send("events.accept", id=place.id, expect=409),
+    ]
+    assert ["50,000" in page.text for page in pages] == [False, False]
+    assert all("Write to us" in page.text for page in pages)
+    browser.sign_in(make.colleague(firm))
+    assert "50,000" in browser.send("events.accept", id=place.id, expect=409).text
