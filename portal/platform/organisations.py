@@ -12,7 +12,7 @@ from portal.core.alphabet import name_key, organisation_key
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.models import Affiliation, AffiliationRole, Organisation, Person, PersonState
+from portal.models import Actor, Affiliation, AffiliationRole, Organisation, Person, PersonState
 from portal.models.members.addresses import is_reachable
 from portal.models.members.people import is_notified
 
@@ -77,12 +77,13 @@ def why_ambiguous(text: str) -> Sentence | None:
     return Sentence(SEVERAL, {"name": text}) if len(organisations_meant(text)) > 1 else None
 
 
-def similar_names(text: str) -> Sequence[str]:
-    """Return the names of a few organisations that begin with the same word, the shortest first."""
+def similar_names(text: str, *, actor: Actor | None = None) -> Sequence[str]:
+    """Return a few names that begin with the same word and that somebody may see, short first."""
     first_word = organisation_key(text).partition(" ")[0][:LONGEST]
     if not first_word:
         return []
-    name = select(Organisation.display_name).where(
+    visible = Organisation.visible_to(actor)
+    name = visible.with_only_columns(Organisation.display_name).where(
         Organisation.name_key.startswith(first_word, autoescape=True),
         Organisation.merged_into_id.is_(None),
     )

@@ -1,10 +1,11 @@
-"""The field by which staff name an organisation."""
+"""The field by which staff and those who lead a body name an organisation."""
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms.validators import InputRequired, Optional, ValidationError
 
 from portal.models import Organisation
+from portal.platform.auth.who import current_actor
 from portal.platform.language import translate_sentence
 from portal.platform.organisations import find_organisation, similar_names, why_ambiguous
 from portal.web.forms.fields import Label, Trimmed
@@ -36,7 +37,7 @@ class OrganisationField(Trimmed):
                 raise ValidationError(translate_sentence(several))
             message = gettext("We know no organisation “%(typed)s”. Check the number or the name.",
                      typed=self.data[:SHOWN])  # fmt: skip
-            if names := similar_names(self.data):
+            if names := similar_names(self.data, actor=current_actor()):
                 ask = gettext("Did you mean one of these: %(names)s?", names=", ".join(names))
                 message = f"{message} {ask}"
             raise ValidationError(str(message))

@@ -180,3 +180,17 @@ def test_the_search_and_its_page_say_that_a_group_is_dissolved(office, make):
 def test_who_opens_a_group_reads_that_its_earlier_papers_open_too(office, make):
     page = office.get("governance.edit_body", slug=make.Body(**GROUP).slug)
     assert "also of earlier meetings" in page.main.text
+
+
+def test_a_chair_who_mistypes_is_offered_no_hidden_organisation(browser, make, member):
+    group = make.Body(slug="captions", **GROUP)
+    make.Organisation(display_name="Ravn Film", listed=True, confirmed_at=days(-1))
+    make.Organisation(display_name="Ravn Stealth", listed=False)
+    chair = make.BodySeat(body=group, role=SeatRole.CHAIR).person
+    answers = {"email": member.email, "organisation": "Ra"}
+    for person, reads in ((make.staff("membership"), True), (chair, False)):
+        browser.sign_in(person)
+        page = browser.fill("governance.appoint", answers, slug="captions", expect=422)
+        told = page.select_one("#organisation-error").text
+        assert "Ravn Film" in told
+        assert ("Ravn Stealth" in told) is reads
