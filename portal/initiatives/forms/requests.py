@@ -145,7 +145,11 @@ class AnswerForm(Form):
 class CallOffForm(BlankForm):
     """Why something comes to nothing."""
 
-    reason = Prose(_("Why?"), [InputRequired(_("Write why. The company reads it.")), TEXT])
+    reason = Prose(
+        _("Why?"),
+        [InputRequired(_("Write why. The company reads it.")), TEXT],
+        description=_("The company reads this."),
+    )
 
 
 class ReplyForm(BlankForm):

@@ -67,6 +67,18 @@ def test_a_company_that_pays_hears_of_another_number(
     assert "10 hours in all, and the price follows that" in " ".join(last.text.split())
 
 
+def test_who_calls_help_off_is_told_that_the_company_reads_why(
+    browser, make, session, member, item, expert
+):
+    ask(browser, make, member, item)
+    request = only(session)
+    answer(browser, request, expert.person)
+    form = browser.get("initiatives.call_off", id=request.id)
+    browser.fill("initiatives.call_off", {"reason": "Unprepared."}, id=request.id)
+    assert "Unprepared." in letters_to(session, request.asked_by)[-1].text
+    assert "The company reads this." in form.text
+
+
 def test_who_was_to_take_an_offer_hears_that_it_is_called_off(
     browser, make, session, member, priced, expert
 ):
