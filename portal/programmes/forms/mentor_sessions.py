@@ -216,7 +216,11 @@ class ReportForm(Form):
         description=_("One thing on each line. They can become milestones of the company."),
         validators=[TEXT],
     )
-    notes = Prose(_("Notes for both of you"), validators=[TEXT])
+    notes = Prose(
+        _("Notes for both of you"),
+        description=_("Both the company and the team read this."),
+        validators=[TEXT],
+    )
     staff_notes = Prose(
         _("Notes for the programme team"),
         description=_("The company never reads this."),

@@ -169,6 +169,15 @@ def test_what_was_agreed_becomes_milestones_once(browser, session, met, place, o
     assert len(session.scalars(select(Milestone)).all()) == 2
 
 
+def test_a_mentor_is_told_that_the_team_reads_the_shared_notes(browser, met, ola, team):
+    browser.sign_in(ola)
+    form = browser.get("mentors.report", id=met.id)
+    browser.fill("mentors.report", {"outcome": "held", "notes": "Kari may leave."}, id=met.id)
+    browser.sign_in(team)
+    assert "Kari may leave." in browser.get("mentors.session", id=met.id).text
+    assert "Both the company and the team read this." in form.select_one("#notes").parent.text
+
+
 def test_a_company_never_reads_the_notes_for_staff(
     browser, make, session, met, ola, founder, team, company
 ):
