@@ -253,7 +253,10 @@ class HandInForm(Form):
     seen = SeenFingerprint()
     evidence = Prose(
         _("What shows that you reached it?"),
-        description=_("A few words, a figure, an address that we can look at."),
+        description=_(
+            "A few words, a figure, an address that we can look at."
+            " If you have or get a mentor, they read it too."
+        ),
         validators=[
             DataRequired(_("Write in a few words what shows that you reached it.")),
             TEXT,

@@ -78,6 +78,18 @@ def test_more_hours_than_are_free_need_a_word(browser, session, mentor, place, t
     assert made.hours == 18
 
 
+def test_a_company_is_told_that_its_mentor_reads_what_it_hands_in(
+    browser, make, mentoring, place, ola, founder
+):
+    milestone = make.Milestone(participation=place)
+    browser.sign_in(founder)
+    form = browser.get("programmes.hand_in", id=milestone.id)
+    browser.fill("programmes.hand_in", {"evidence": "Sol TV pays 2 million."}, id=milestone.id)
+    browser.sign_in(ola)
+    assert "Sol TV pays 2 million." in browser.get("mentors.mentoring", id=mentoring.id).text
+    assert "If you have or get a mentor, they read it too." in form.text
+
+
 def test_nobody_is_chosen_by_nothing(browser, mentor, place, team):
     browser.sign_in(team)
     page = browser.fill("mentors.match", GOAL, id=place.id, expect=422)
