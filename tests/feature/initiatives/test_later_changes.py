@@ -54,6 +54,22 @@ def test_a_correction_frees_a_benefit_that_the_offer_counts_as_no_more(
     assert sum(session.scalars(select(BenefitUse.quantity))) == 0
 
 
+def test_who_rates_is_told_that_the_helper_sees_it(browser, make, session, member, item, expert):
+    ask(browser, make, member, item)
+    request = only(session)
+    answer(browser, request, expert.person)
+    browser.fill("initiatives.deliver", id=request.id)
+    browser.sign_in(request.asked_by, now=NOW)
+    form = browser.get("initiatives.help_request", id=request.id)
+    browser.press("initiatives.help_request", "1", id=request.id)
+    for reader in (expert.person, make.staff("programmes")):
+        browser.sign_in(reader, now=NOW)
+        page = browser.get("initiatives.help_request", id=request.id)
+        assert "Nordlys" in page.select_one(".lead").text
+        assert page.find("dt", string="Rating of 5").find_next("dd").text == "1"
+    assert "Those who helped you, and the programme team, see your answer" in form.text
+
+
 def test_a_company_that_pays_hears_of_another_number(
     browser, make, session, member, priced, expert, at
 ):
