@@ -166,6 +166,11 @@ class AidForm(Form):
 class ForPlaceForm(AidForm):
     """Aid that may belong to one of a company's places in cohorts."""
 
+    purpose = Trimmed(
+        _("What for?"),
+        [InputRequired(_("Write what it is for.")), WORDS],
+        description=_("The company reads this. If the aid belongs to a place, funders do too."),
+    )
     place: SelectField
     places: Mapping[str, Participation]
 

@@ -394,6 +394,25 @@ def test_gaps_name_what_nobody_entered_and_entering_it_is_no_correction(
     assert "not entered → NOK 5,000" in change.text
 
 
+def test_staff_are_told_who_reads_what_aid_was_for(app, browser, session, make, programme, staff):
+    make.AidScheme(key="small")
+    place = make.Participation(
+        cohort__programme=programme, agreement=make.Agreement(), joined_on=date(2025, 2, 1)
+    )
+    place.signed_at, slug = place.created_at, place.organisation.slug
+    forms = [browser.get(page, slug=slug) for page in ("aid.grant", "aid.enter_earlier")]
+    aid = {"scheme": "small", "purpose": "Unpaid rent", "amount": "500", "currency": "EUR"}
+    browser.fill("aid.enter_earlier", aid, slug=slug, place=place.id)
+    report = made(app, browser, session, programme)
+    copy = browser.client.get(f"/programmes/manage/reports/{report.id}/copy?kind=xlsx")
+    book = load_workbook(BytesIO(copy.data))
+    assert any("Unpaid rent" in row for sheet in book for row in sheet.values)
+    browser.sign_in(make.colleague(place.organisation, "administrator"))
+    assert "Unpaid rent" in browser.get("aid.account", slug=slug).text
+    said = "The company reads this. If the aid belongs to a place, funders do too."
+    assert all(said in form.text for form in forms)
+
+
 def test_a_copy_says_what_it_is_and_whether_it_is_final(
     app, browser, session, programme, year, staff
 ):
