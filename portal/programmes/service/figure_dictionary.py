@@ -41,10 +41,6 @@ NAME_TAKEN = Sentence(
 )
 THERE_ALREADY = Sentence(N_("There is a figure with this name already."))
 SUM_OF_SHARES = Sentence(N_("Percentages cannot be added up. Choose “The latest value counts”."))
-SUM_OF_DAYS = Sentence(
-    N_("The value of one day would count again with each answer. Choose a longer time, or"
-       " “The latest value counts”.")
-)  # fmt: skip
 NO_SUCH = Sentence(N_("This figure is not asked any more."))
 
 
@@ -128,13 +124,9 @@ def make_figure(words: FigureWords, *, actor: Actor, now: datetime) -> Figure:
 
 
 def require_possible_sum(words: FigureWords) -> None:
-    """Refuse to add up a company's answers where each is a share, or the value of one day."""
-    if words.total is not FigureTotal.SUM:
-        return
-    if words.unit is FigureUnit.PERCENT:
+    """Refuse to add up a company's answers where each is a share."""
+    if words.total is FigureTotal.SUM and words.unit is FigureUnit.PERCENT:
         raise Mistake("total", SUM_OF_SHARES)
-    if words.period is FigurePeriod.DAY:
-        raise Mistake("period", SUM_OF_DAYS)
 
 
 def require_new_names(words: FigureWords, *, but: Figure | None = None) -> None:

@@ -85,15 +85,12 @@ def test_what_the_registers_fill_in_keeps_its_meaning(browser, team, turnover):
     assert "The public registers fill this figure in" in page.select_one("#period-error").text
 
 
-@pytest.mark.parametrize(
-    ("unit", "period", "marked"), [("percent", "year", "total"), ("people", "day", "period")]
-)
-def test_shares_and_values_of_a_day_are_not_added_up(browser, make, team, unit, period, marked):
+def test_shares_are_not_added_up(browser, make, team):
     browser.sign_in(team)
-    words = {"name_en": "Women employed", "unit": unit, "period": period, "total": "sum"}
-    assert browser.fill("programmes.make_figure", words, expect=422).select(f"#{marked}-error")
+    words = {"name_en": "Women employed", "unit": "percent", "period": "year", "total": "sum"}
+    assert browser.fill("programmes.make_figure", words, expect=422).select("#total-error")
     page = browser.fill("programmes.edit_figure", words, id=make.Figure().id, expect=422)
-    assert page.select(f"#{marked}-error")
+    assert page.select("#total-error")
 
 
 def test_a_share_that_is_added_up_already_can_be_renamed(browser, make, team):
