@@ -94,7 +94,7 @@ def grant(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
         return
     names = {"event": Bilingual.of(delegate.event, "title"), "ticket": Bilingual.of(ticket, "name")}
     words = AidWords(scheme=ticket.aid_scheme, purpose=in_both(Sentence(PLACE, names)))
-    with advice_on_refusal(actor, company):
+    with advice_on_refusal(company, actor=actor):
         value = AidValue.of(ticket.aid_ore, KRONER, on=today(now=now))
         ledger.grant(company, value, words, about=delegate, actor=actor, now=now)
 
@@ -107,7 +107,7 @@ def grant_all(registration: Registration, *, actor: Actor, now: datetime) -> Non
         if ticket.aid_ore and ticket.aid_scheme:
             sums[ticket.aid_scheme] += ticket.aid_ore
     if sums and len(places) > 1 and registration.organisation:
-        with advice_on_refusal(actor, registration.organisation):
+        with advice_on_refusal(registration.organisation, actor=actor):
             day = today(now=now)
             values = {scheme: AidValue.of(ore, KRONER, on=day) for scheme, ore in sums.items()}
             require_room(registration.organisation, values, now=now)
@@ -132,14 +132,14 @@ def names_sharing_room(
 
 
 @contextmanager
-def advice_on_refusal(actor: Actor, company: Organisation | None = None) -> Iterator[None]:
+def advice_on_refusal(company: Organisation, *, actor: Actor) -> Iterator[None]:
     """Ask a company whose aid is refused to write to the office; its guests are not told why."""
     try:
         yield
     except Refused as refusal:
         if actor.is_staff_of_any:
             raise
-        is_theirs = company is not None and actor.belongs_to(survivor_of(company).id)
+        is_theirs = actor.belongs_to(survivor_of(company).id)
         reason = refusal.reason if is_theirs else NOT_GRANTED
         # A refusal stores nothing, so the office hears of it only from them.
         raise Refused(Sentence(WRITE_TO_US, {"reason": reason})) from None
