@@ -203,22 +203,8 @@ def still_taken_back(place: Participation) -> Sequence[tuple[AidEntry, int]]:
     if settled_at is None:
         return []
     entries, lines = entries_about(place), []
-    anew: Counter[tuple[UUID, str]] = Counter()  # in each currency, since rates change
-    for entry in entries:
-        if entry.created_at > settled_at and part_of(entry) is None and not entry.grantor:
-            anew[entry.scheme_id, EURO] += entry.cents
-            anew[entry.scheme_id, KRONER] += entry.amount if entry.currency == KRONER else 0
-    mistaken = {  # without this, a 0 says only that nothing was used
-        entry.scheme_id
-        for entry in entries
-        if entry.kind is AidKind.REVERSED and entry.created_at > settled_at and not entry.grantor
-    }
-    corrected = {  # a worth that is entered anew replaces the whole of the old one
-        (entry.scheme_id, part_of(entry))
-        for entry in entries
-        if entry.kind is AidKind.EARLIER and entry.created_at > settled_at
-        if entry.cents or entry.scheme_id in mistaken
-    }
+    later = [entry for entry in entries if entry.created_at > settled_at]
+    anew, corrected = sum_outside_package(later), corrected_parts(later)
     for back in entries:
         if (back.scheme_id, part_of(back)) in corrected:
             continue
@@ -227,6 +213,28 @@ def still_taken_back(place: Participation) -> Sequence[tuple[AidEntry, int]]:
             anew[back.scheme_id, back.currency] -= covered
             lines.append((back, -back.amount - covered))
     return [(back, amount) for back, amount in lines if amount > 0]
+
+
+def sum_outside_package(entries: Sequence[AidEntry]) -> Counter[tuple[UUID, str]]:
+    """Add up our lines that name no part, by scheme and in each currency, since rates change."""
+    sums: Counter[tuple[UUID, str]] = Counter()
+    for entry in entries:
+        if part_of(entry) is None and not entry.grantor:
+            sums[entry.scheme_id, EURO] += entry.cents
+            sums[entry.scheme_id, KRONER] += entry.amount if entry.currency == KRONER else 0
+    return sums
+
+
+def corrected_parts(entries: Sequence[AidEntry]) -> set[tuple[UUID, str | None]]:
+    """Return scheme and part of each worth entered anew: it replaces the whole of the old one."""
+    mistaken = {  # without a reversal, a 0 says only that nothing was used
+        entry.scheme_id for entry in entries if entry.kind is AidKind.REVERSED and not entry.grantor
+    }
+    return {
+        (entry.scheme_id, part_of(entry))
+        for entry in entries
+        if entry.kind is AidKind.EARLIER and (entry.cents or entry.scheme_id in mistaken)
+    }
 
 
 def share_of_days(place: Participation) -> float:
