@@ -64,12 +64,18 @@ class Pool:
     """Those who read in a stage, the applications that lack reviews, and the ties between them.
 
     `left` are the reviews that were left unread, by application and reviewer: they can come back.
+    `application_ids` are those that have or lack a review.
     """
 
     readers: Sequence[Reader]
     needs: Sequence[ReviewsNeeded]
     ties: Sequence[DetectedTie]
     left: Mapping[tuple[UUID, UUID], UUID] = field(default_factory=dict)
+    application_ids: Collection[UUID] = ()
+
+    def is_among(self, visible_ids: Collection[UUID]) -> bool:
+        """Tell whether the readers' numbers count only applications that somebody may see."""
+        return all(id in visible_ids for id in self.application_ids)
 
 
 def pool(stage: CallStage) -> Pool:
@@ -91,6 +97,7 @@ def pool(stage: CallStage) -> Pool:
         needs=less_given_from_trade(lacking, ready, given),
         ties=ties,
         left={(row.application_id, row.reviewer_id): row.id for row in reviews if row.was_left},
+        application_ids={row.application_id for row in counted} | {each.id for each in lacking},
     )
 
 

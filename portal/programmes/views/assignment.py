@@ -47,6 +47,7 @@ def share_out(stage: CallStage, form: ShareOutForm) -> ResponseReturnValue:
         numbers=Counter(reviewer for _application, reviewer in plan.pairs),
         applicants=plan.by_reader(names),
         names=names,
+        hides_readers=not pool.is_among(names),
     )
 
 

@@ -66,6 +66,23 @@ def test_staff_read_who_gets_what_before_and_after_but_not_who_reads_their_own(
     assert page.select_one("td details p").text == "Alfa, Beta"
 
 
+@pytest.mark.parametrize("scores", [(), (20,)], ids=["to be read", "read"])
+def test_the_plan_does_not_tell_staff_who_reads_their_own(
+    browser, session, make, team, colleague, read, scores
+):
+    read.stage.reviews_wanted = 1
+    read("Alfa")
+    read("Gamma", *scores)
+    own = session.scalars(select(Organisation).filter_by(display_name="Gamma")).one()
+    make.Affiliation(person=team, organisation=own)
+    for person, is_told in ((colleague, True), (team, False)):
+        browser.sign_in(person)
+        text = browser.get("programmes.share_out", id=read.stage.id).main.text
+        assert {each.person.name in text for each in read.reviewers} == {is_told}
+    share_out(browser, read.stage)
+    assert session.scalar(select(func.count(Review.id))) == 2
+
+
 def test_the_counts_of_reviewers_do_not_tell_staff_who_read_their_own(browser, make, team, read):
     read("Alfa", 50, 60, 70)
     [own] = read("Gamma", 20)
