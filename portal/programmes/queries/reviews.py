@@ -113,16 +113,14 @@ def progress(
 ) -> Mapping[tuple[UUID, ReviewState], int]:
     """Count the reviews of a stage by reviewer and state; open ones only while they are owed.
 
-    Those of the `actor`'s own company are left out: the numbers would tell who reads it.
+    What the `actor` may not see is left out: the numbers would tell who reads it.
     """
+    reviews = Review.visible_to(actor) if actor else select(Review).join(Review.application)
     statement = (
-        select(Review.reviewer_id, Review.state, func.count())
-        .join(Review.application)
+        reviews.with_only_columns(Review.reviewer_id, Review.state, func.count())
         .where(Review.stage_id == stage.id, or_(Review.state != ReviewState.ASSIGNED, is_owed()))
         .group_by(Review.reviewer_id, Review.state)
     )
-    if actor:
-        statement = statement.where(actor.is_outside(Application.organisation_id))
     return {(id, state): number for id, state, number in db.session.execute(statement)}
 
 

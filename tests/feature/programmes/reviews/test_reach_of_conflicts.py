@@ -67,3 +67,14 @@ def test_who_applies_to_another_call_is_no_competitor(browser, session, make, re
     chosen = {"reviewer_id": reviewer.id}
     browser.send("programmes.application_reviews", chosen, id=review.application_id)
     assert reviewer.id in session.scalars(select(Review.reviewer_id)).all()
+
+
+def test_the_counts_of_reviewers_leave_out_what_a_conflict_took_away(
+    browser, make, read, review, colleague
+):
+    read("Beta", 50, 60, 70)
+    uphold(browser, make, review.application, colleague)
+    browser.sign_in(colleague)
+    page = browser.get("programmes.reviewers", id=read.stage.id)
+    for column in ("Given", "Done"):
+        assert [cell.text for cell in page.select(f"td[data-label={column}]")] == ["1"] * 3
