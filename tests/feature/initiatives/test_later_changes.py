@@ -68,6 +68,7 @@ def test_who_rates_is_told_that_the_helper_sees_it(browser, make, session, membe
         assert "Nordlys" in page.select_one(".lead").text
         assert page.find("dt", string="Rating of 5").find_next("dd").text == "1"
     assert "Those who helped you, and the programme team, see your answer" in form.text
+    assert "see your answer" in form.select_one("button[name=rating]").find_previous("p").text
 
 
 def test_a_company_that_pays_hears_of_another_number(
