@@ -208,7 +208,7 @@ class ReportForm(Form):
     )
     minutes = MinutesField(
         _("How many minutes did it take?"),
-        description=_("What was booked stands here. What you write counts as used."),
+        description=_("If you met, these minutes count as used, whatever was booked."),
         validators=[Optional(), SENSIBLE],
     )
     agreed = Prose(
@@ -217,7 +217,7 @@ class ReportForm(Form):
         validators=[TEXT],
     )
     notes = Prose(
-        _("Notes for both of you"),
+        _("Notes"),
         description=_("Both the company and the team read this."),
         validators=[TEXT],
     )

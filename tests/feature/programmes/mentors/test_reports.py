@@ -178,6 +178,15 @@ def test_a_mentor_is_told_that_the_team_reads_the_shared_notes(browser, met, ola
     assert "Both the company and the team read this." in form.select_one("#notes").parent.text
 
 
+def test_a_reopened_report_calls_its_minutes_and_notes_what_they_are(browser, met, ola):
+    browser.sign_in(ola)
+    browser.fill("mentors.report", {"outcome": "held", "minutes": "50"}, id=met.id)
+    form = browser.get("mentors.report", id=met.id)
+    assert form.select_one("#minutes")["value"] == "50"
+    assert "whatever was booked" in form.text
+    assert form.select_one("label[for=notes]").text.split() == ["Notes", "(optional)"]
+
+
 def test_a_company_never_reads_the_notes_for_staff(
     browser, make, session, met, ola, founder, team, company
 ):
