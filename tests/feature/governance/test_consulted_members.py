@@ -47,6 +47,14 @@ def test_the_answer_form_says_what_is_read_before_the_office_publishes(browser, 
     assert "automatically after the last day" in form
 
 
+def test_a_title_that_is_needed_is_not_called_optional(browser, make):
+    browser.sign_in(make.staff("membership"))
+    page = browser.fill("governance.make_consultation", expect=422)
+    assert page.select("#title_en-error")
+    assert not any("optional" in label.text for label in page.select("label[for^=title_]"))
+    assert "One language is enough" in page.text
+
+
 def test_members_stay_asked_once_it_has_opened(browser, make):
     consultation = make.Consultation(opens_on=today(), bodies=[make.Body()])
     browser.sign_in(make.staff("membership"))
