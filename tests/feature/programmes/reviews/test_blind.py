@@ -122,3 +122,4 @@ def test_nobody_is_promised_that_the_team_reads_blind(browser, make, team, revie
     assert "Zebrafisk" in page.text
     assert promise not in browser.get("programmes.accept_reviewing", id=of_team.id).text
     assert "see who applied, even as reviewers" in page.text
+    assert "To keep this stage blind" in page.text
