@@ -97,7 +97,7 @@ class BodyForm(Form):
     size = WholeField(
         _("Seats with a vote"),
         description=_(
-            "Empty seats are on your desk. Leave it empty if there is no limit, and for the"
+            "Your desk lists vacant seats. Leave this empty if there is no limit, and for the"
             " members’ assembly."
         ),
         validators=[
@@ -166,7 +166,7 @@ class EditBodyForm(Edited, BodyForm):
             "Use this percentage for open proposals,"
             " and for past meetings whose minutes are not sent yet"
         ),
-        description=_("Tick it if the number was wrong. Otherwise they keep that of their day."),
+        description=_("Tick it if the number was wrong. Otherwise they keep the one they had."),
     )
 
 

@@ -71,7 +71,7 @@ class ConsultationForm(TextsForm):
         _("Who reads what came in"),
         coerce=WordField(GovernanceAudience),
         description=_(
-            "Numbers once it is closed, thoughts once you say what became of them."
+            "They see totals after the last day, and written answers once you publish them."
             " After the first answer you can only choose fewer readers, and cannot undo that."
         ),
     )
