@@ -43,7 +43,6 @@ def init_app() -> None:
         figure_requests.release_contact,
         initiatives.end_people_of,
         departures.end_with_affiliation,
-        deputies.release_with_affiliation,
     )
     hook_into(
         signals.CLUSTER_FOUNDED,
@@ -67,5 +66,6 @@ def init_app() -> None:
         signals.ROLES_CHANGING,
         mentor_sessions.booked_times_follow,
         cohort_sessions.calendars_follow_roles,
+        deputies.deputies_follow_roles,
     )
     hook_into(signals.SEAT_GIVEN, meetings.call_newcomer)

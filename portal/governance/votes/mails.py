@@ -151,16 +151,19 @@ def released_deputy(right: VotingRight, person: Person) -> Letter:
     )
 
 
-def deputy_left(deputy: BallotDeputy, reader: Person) -> Letter:
-    """Tell an organisation that whom it named for a vote has left."""
+def deputy_left(deputy: BallotDeputy, reader: Person, *, outside: bool = False) -> Letter:
+    """Tell an organisation that whom it named for a vote has left it, or their role `outside`."""
     values = values_of(deputy.ballot, deputy.organisation.display_name)
     values["name"] = deputy.person.name
+    text = N_("%(name)s was to vote for %(organisation)s, and has left.")
+    if outside:
+        text = N_("%(name)s was to vote for %(organisation)s, and no longer represents a member.")
     return letters(
         deputy.ballot,
         [reader],
         subject=Sentence(N_("%(organisation)s has no deputy any more: “%(title)s”"), values),
         paragraphs=(
-            Sentence(N_("%(name)s was to vote for %(organisation)s, and has left."), values),
+            Sentence(text, values),
             Sentence(N_("Vote yourselves until %(closes)s, or name another deputy."), values),
         ),
     )[0]

@@ -17,6 +17,7 @@ from portal.models import (
     BallotEntitlement,
     BallotState,
     MembershipTerms,
+    Organisation,
     Person,
     PersonState,
 )
@@ -70,6 +71,16 @@ def deputies_of(person_id: UUID, *, now: datetime) -> Sequence[BallotDeputy]:
     return db.session.scalars(rows.order_by(BallotDeputy.id)).all()
 
 
+def roles_of_deputies(organisation_id: UUID) -> Sequence[Affiliation]:
+    """Return the roles in an organisation of people whom anybody has named as a deputy."""
+    rows = select(Affiliation).where(
+        Affiliation.organisation_id == organisation_id,
+        Affiliation.ends_at.is_(None),
+        exists().where(BallotDeputy.person_id == Affiliation.person_id),
+    )
+    return db.session.scalars(rows.order_by(Affiliation.id)).all()
+
+
 def represents_any(person_id: UUID, *, voting_in: Ballot | None = None, now: datetime) -> bool:
     """Tell whether somebody may bind an organisation now, perhaps one that has a vote."""
     binding = select(Affiliation.organisation_id).where(
@@ -78,7 +89,9 @@ def represents_any(person_id: UUID, *, voting_in: Ballot | None = None, now: dat
         *in_force(Affiliation, now=now),
     )
     if voting_in:
-        binding = select(select_entitled(voting_in, binding).c.organisation_id)
+        # A vote that was cast before a merge stays with the duplicate.
+        merged = select(Organisation.id).where(Organisation.merged_into_id.in_(binding))
+        binding = select(select_entitled(voting_in, binding.union(merged)).c.organisation_id)
     return db.session.scalar(binding.limit(1)) is not None
 
 

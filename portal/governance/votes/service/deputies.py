@@ -1,5 +1,7 @@
 """Naming who votes for an organisation this time."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from datetime import datetime
 from uuid import UUID
 
@@ -71,8 +73,18 @@ def remove_deputy(right: VotingRight, *, actor: Actor, now: datetime) -> None:
     record_for_organisation(BallotAction.DEPUTY_REMOVED, right, actor=actor, now=now)
 
 
+@contextmanager
+def deputies_follow_roles(organisation_id: UUID, *, now: datetime) -> Iterator[None]:
+    """Check the deputies whose role ends in the block, once a new role or a merge is complete."""
+    roles = queries.roles_of_deputies(organisation_id)
+    yield
+    for role in roles:
+        if role.ends_at:
+            release_with_affiliation(role.person_id, organisation_id, now=now)
+
+
 def release_with_affiliation(person_id: UUID, organisation_id: UUID, *, now: datetime) -> None:
-    """Let nobody vote for an organisation that they left, and ask it for another deputy."""
+    """Release a deputy who stood in by a role that has ended, and ask for another."""
     for deputy in queries.finished_deputies_of(person_id):
         if not stays_deputy(deputy, left_id=organisation_id, now=now):
             db.session.delete(deputy)  # or they would go on reading what it voted
@@ -81,16 +93,16 @@ def release_with_affiliation(person_id: UUID, organisation_id: UUID, *, now: dat
             continue
         if deputy.ballot.state is not BallotState.DRAFT:  # which members cannot open
             people = people_who_bind(deputy.organisation_id, now=now)
-            mail.queue(*(mails.deputy_left(deputy, reader) for reader in people))
+            outside = deputy.organisation_id != organisation_id
+            mail.queue(*(mails.deputy_left(deputy, reader, outside=outside) for reader in people))
         db.session.delete(deputy)
 
 
 def stays_deputy(deputy: BallotDeputy, *, left_id: UUID, now: datetime) -> bool:
-    """Tell whether a deputy left another organisation, and is of this or speaks for a voter."""
+    """Tell whether a deputy is of the organisation, or left another and speaks for a voter."""
     theirs, person_id = deputy.organisation_id, deputy.person_id
-    return theirs != left_id and (
-        is_affiliated(person_id, theirs, now=now)
-        or queries.represents_any(person_id, voting_in=deputy.ballot, now=now)
+    return is_affiliated(person_id, theirs, now=now) or (
+        theirs != left_id and queries.represents_any(person_id, voting_in=deputy.ballot, now=now)
     )
 
 

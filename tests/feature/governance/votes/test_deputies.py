@@ -6,6 +6,7 @@ from sqlalchemy import select
 from portal.governance.votes import jobs
 from portal.models import Affiliation, OutgoingMail
 from tests.factories import days
+from tests.feature.governance.merges import merge_organisations
 
 
 @pytest.fixture
@@ -100,6 +101,65 @@ def test_a_company_that_is_no_member_keeps_nobody_a_deputy(browser, session, mak
     browser.send("governance.cast_vote", answer, id=ballot.id, slug="strime", expect=404)
     told = select(OutgoingMail.id).where(OutgoingMail.subject.startswith("Strime has no deputy"))
     assert session.scalar(told)
+
+
+@pytest.fixture
+def outsider(browser, make, ballot):
+    """The role of another member's representative, who is to vote for Strime."""
+    role = make.Affiliation(organisation=make.voting_member(), role="representative")
+    make.MembershipTerms(outside_deputies=True)
+    address = {"address": role.person.email}
+    browser.fill("governance.name_deputy", address, id=ballot.id, slug="strime")
+    return role
+
+
+def letters_of_loss(session):
+    told = select(OutgoingMail.text).where(OutgoingMail.subject.startswith("Strime has no deputy"))
+    return [" ".join(text.split()) for text in session.scalars(told)]
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("phase", ["scheduled", "open", "voted"])
+@pytest.mark.parametrize(("role", "status"), [("administrator", 302), ("member", 404)])
+def test_a_deputy_stays_who_binds_what_their_company_is_merged_into(
+    app, browser, session, make, ballot, outsider, phase, role, status
+):
+    survivor, duplicate = make.Organisation(), outsider.organisation
+    make.Affiliation(person=outsider.person, organisation=survivor, role=role)
+    answer = {"chosen": str(ballot.options[0].id)}
+    browser.sign_in(outsider.person)
+    if phase == "open":
+        with app.app_context():
+            jobs.open_and_close()
+    if phase == "voted":
+        browser.fill("governance.cast_vote", answer, id=ballot.id, slug=duplicate.slug)
+    merge_organisations(app, session, make, survivor, duplicate)
+    browser.send("governance.cast_vote", answer, id=ballot.id, slug="strime", expect=status)
+    assert len(letters_of_loss(session)) == (status == 404)
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(("role", "status"), [("administrator", 302), ("member", 404)])
+def test_a_deputy_from_elsewhere_stays_only_in_a_role_that_binds_the_member(
+    browser, session, make, ballot, outsider, role, status
+):
+    kim, other = outsider.person, outsider.organisation
+    make.Affiliation(person=kim, organisation=make.Organisation(), role="administrator")
+    browser.sign_in(make.colleague(other))
+    browser.send("members.change_role", {"role": role}, slug=other.slug, id=outsider.id)
+    browser.sign_in(kim)
+    answer = {"chosen": str(ballot.options[0].id)}
+    browser.send("governance.cast_vote", answer, id=ballot.id, slug="strime", expect=status)
+    told = ["no longer represents a member" in text for text in letters_of_loss(session)]
+    assert told == ([True] if status == 404 else [])
+
+
+def test_a_colleague_stays_deputy_in_another_role(browser, session, cai, ballot):
+    for role in ("representative", "member"):
+        id = session.scalar(select(Affiliation.id).filter_by(person_id=cai.id, ends_at=None))
+        browser.send("members.change_role", {"role": role}, slug="strime", id=id)
+    browser.sign_in(cai)
+    vote(browser, ballot)
 
 
 def test_a_deputy_hears_the_new_day_of_a_secret_vote(browser, session, make, strime, cai):
