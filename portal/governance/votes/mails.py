@@ -15,6 +15,7 @@ VOTE = Sentence(N_("Open the vote"))
 WHY = N_("You get this because you may vote for %(organisation)s.")
 WAS_CONCERNED = N_("You get this because you could vote, or stood for election.")
 ONE_ENOUGH = N_("One of you votes for %(organisation)s; the others see what was cast.")
+NAME_DEPUTY = Sentence(N_("If none of you has the time, name a deputy on the page of the vote."))
 
 
 def opening_letters(
@@ -35,7 +36,11 @@ def opening_letters(
 
 
 def reminder(
-    entitlement: BallotEntitlement, ballot: Ballot, people: Iterable[Person]
+    entitlement: BallotEntitlement,
+    ballot: Ballot,
+    people: Iterable[Person],
+    *,
+    has_deputy: bool = False,
 ) -> list[Letter]:
     """Remind those of an organisation that has not voted, once."""
     values = values_of(ballot, entitlement.organisation.display_name)
@@ -50,7 +55,7 @@ def reminder(
                 values,
             ),
             *describe_replacement(ballot),
-            Sentence(N_("If none of you has the time, name a deputy on the page of the vote.")),
+            *(() if has_deputy else (NAME_DEPUTY,)),
         ),
     )  # fmt: skip
 

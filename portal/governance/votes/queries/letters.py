@@ -84,6 +84,14 @@ def voters_of(
     return voters
 
 
+def organisations_with_deputy(ballot: Ballot, among: Sequence[UUID]) -> Sequence[UUID]:
+    """Return which of some organisations have named a deputy for a vote."""
+    rows = select(BallotDeputy.organisation_id).where(
+        BallotDeputy.ballot_id == ballot.id, BallotDeputy.organisation_id.in_(among)
+    )
+    return db.session.scalars(rows).all()
+
+
 def select_voters(ballot: Ballot, *, now: datetime) -> Select[Person]:
     """Select who may vote or stands for election, also where the vote has not opened."""
     entitled = (

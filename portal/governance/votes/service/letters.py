@@ -33,12 +33,18 @@ def write_to_some(id: UUID, *, reminding: bool, now: datetime) -> bool:
     if ballot.state is not BallotState.OPEN:  # cancelled since the last letters
         return False
     entitlements = queries.entitlements_to_write(ballot, reminding=reminding)
-    people = queries.voters_of(ballot, [each.organisation_id for each in entitlements], now=now)
-    write = mails.reminder if reminding else mails.opening_letters
+    ids = [each.organisation_id for each in entitlements]
+    people = queries.voters_of(ballot, ids, now=now)
+    with_deputy = queries.organisations_with_deputy(ballot, ids) if reminding else ()
     for entitlement in entitlements:
         entitlement.written_at = entitlement.written_at or now
-        entitlement.reminded_at = now if reminding else entitlement.reminded_at
-        mail.queue(*write(entitlement, ballot, people[entitlement.organisation_id].values()))
+        readers = people[entitlement.organisation_id].values()
+        if reminding:
+            entitlement.reminded_at = now
+            has_deputy = entitlement.organisation_id in with_deputy
+            mail.queue(*mails.reminder(entitlement, ballot, readers, has_deputy=has_deputy))
+        else:
+            mail.queue(*mails.opening_letters(entitlement, ballot, readers))
     return bool(entitlements)
 
 

@@ -66,6 +66,19 @@ def test_who_has_not_voted_is_reminded_once(browser, session, make, work):
     assert reminded == ["bo@example.org"]
 
 
+def test_a_reminder_suggests_a_deputy_only_where_none_is_named(browser, session, make, work):
+    member, ballot = make.voting_member(), make.ballot(closes_at=days(0.5))
+    ada, cai = make.colleague(member), make.colleague(member, "member")
+    bo = make.colleague(make.voting_member())
+    browser.sign_in(ada)
+    chosen = {"colleague": str(cai.id)}
+    browser.fill("governance.name_deputy", chosen, id=ballot.id, slug=member.slug)
+    work()
+    sent = session.scalars(select(OutgoingMail).where(OutgoingMail.subject.contains("not voted")))
+    suggests = {each.recipient: "name a deputy" in each.text for each in sent}
+    assert suggests == {ada.email: False, cai.email: False, bo.email: True}
+
+
 def test_a_vote_needs_an_assembly_which_is_made_first(browser, make):
     browser.sign_in(make.staff("membership"))
     for endpoint in ("governance.new_ballot", "governance.new_election"):
