@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import Select, or_, select
+from sqlalchemy import ColumnElement, Select, or_, select
 from sqlalchemy.orm import Load, joinedload, load_only, raiseload
 
 from portal.core.errors import present
@@ -129,6 +129,14 @@ def own_application(call: Call, organisation_id: UUID, *, actor: Actor) -> Appli
 
 def open_applicants_without_reader(call: Call, *, actor: Actor, now: datetime) -> Sequence[str]:
     """Name the companies with an open application where letters about it reach nobody."""
+    is_open = (Application.call_id == call.id) & Application.state.in_(CALLS_OFF)
+    return applicants_without_reader(is_open, actor=actor, now=now)
+
+
+def applicants_without_reader(
+    which: ColumnElement[bool], *, actor: Actor, now: datetime
+) -> Sequence[str]:
+    """Name the companies behind some applications where letters about them reach nobody."""
     readers = (
         select_affiliated(Application.organisation_id, now=now)
         .where(Affiliation.role.in_(BINDING) | (Person.id == Application.lead_id))
@@ -138,6 +146,6 @@ def open_applicants_without_reader(call: Call, *, actor: Actor, now: datetime) -
         Application.visible_to(actor)
         .join(Application.organisation)
         .with_only_columns(Organisation.display_name)
-        .where(Application.call_id == call.id, Application.state.in_(CALLS_OFF), ~readers.exists())
+        .where(which, ~readers.exists())
     )
     return db.session.scalars(names.order_by(Organisation.name_key)).all()

@@ -36,7 +36,7 @@ from portal.programmes.service.support import unfit_offers, why_not_today
 from portal.programmes.views.applications import answers_context
 from portal.programmes.views.blueprint import bp
 from portal.programmes.views.call_applications import filter_of_list
-from portal.programmes.views.flashes import flash_applicant_told
+from portal.programmes.views.flashes import flash_applicant_told, warn_of_unreached_applicants
 from portal.programmes.views.messages import conversation_context
 from portal.programmes.workflow import APPLICATION, DECISION
 from portal.web.access import allows, current_actor, request_time
@@ -209,6 +209,7 @@ def publish_decisions(approved: ApprovedDecisions, form: PublishAllForm) -> Resp
     """Show the approved decisions of a call, and publish them together."""
     if form.accepted:
         flash(publish_and_count(approved, seen=form.seen.data))
+        warn_of_unreached_applicants(approved.decisions)
         return redirect(url_for(".call_applications", id=approved.call.id))
     form.seen.data = approved.fingerprint
     cohort, now = approved.call.cohort, request_time()

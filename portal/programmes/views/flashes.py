@@ -6,10 +6,18 @@ from flask import flash
 from flask_babel import gettext as _
 
 from portal.core.wording import list_names
-from portal.models import Application, CohortSession, Mentoring, MentorSession, Person
+from portal.models import (
+    Application,
+    ApplicationDecision,
+    CohortSession,
+    Mentoring,
+    MentorSession,
+    Person,
+)
 from portal.platform.language import translate_sentence
 from portal.platform.mail import names_not_reached
 from portal.programmes.queries.applications import applicants_to_notify
+from portal.programmes.queries.calls import applicants_without_reader
 from portal.programmes.queries.cohort_sessions import companies_without_reader
 from portal.programmes.queries.mentor_people import people_of_company, people_of_mentoring
 from portal.web.access import current_actor, request_time
@@ -53,6 +61,13 @@ def warn_of_unreached_companies(session: CohortSession) -> None:
     now = request_time()
     if session.starts_at > now:
         warn_of_companies_without_reader(companies_without_reader(session.cohort, now=now))
+
+
+def warn_of_unreached_applicants(decisions: Sequence[ApplicationDecision]) -> None:
+    """Name the applicants that get no letter about a published decision."""
+    which = Application.id.in_([each.application_id for each in decisions if each.published_at])
+    names = applicants_without_reader(which, actor=current_actor(), now=request_time())
+    warn_of_companies_without_reader(names)
 
 
 def warn_of_companies_without_reader(names: Sequence[str]) -> None:

@@ -23,6 +23,28 @@ def test_an_offer_to_a_company_without_people_is_not_called_told(browser, make, 
     assert YOURSELF in browser.get("programmes.assess", id=application.id).text
 
 
+def test_who_publishes_all_reads_which_applicants_are_not_told(
+    browser, make, team, colleague, bounce
+):
+    call = make.Call(closed=True)
+    make.Agreement(cohort_id=call.cohort_id)
+    form = make.questions(call, "short")
+    for name in ("Fjord AS", "Vik AS"):
+        company = make.Organisation(display_name=name)
+        lead = make.colleague(company)
+        application = make.Application(call=call, organisation=company, lead=lead, reviewed=True)
+        make.ApplicationRevision(
+            application_id=application.id, form_version_id=form.id, submitted_by_id=team.id
+        )
+        approved(make, application, team, colleague, outcome=Outcome.OFFER)
+    bounce(lead)
+    browser.sign_in(team)
+    browser.fill("programmes.publish_decisions", id=call.id)
+    text = browser.open("GET", browser.response.location).text
+    assert "2 decisions are published." in text
+    assert "Nobody can be written to at: Vik AS." in text
+
+
 def test_who_leads_a_draft_is_a_reader(browser, make, team, company):
     lead = make.colleague(company, "member")
     draft = make.Application(call=make.Call(closed=True), organisation=company, lead_id=lead.id)
