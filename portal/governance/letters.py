@@ -4,13 +4,14 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import Select, select
+from sqlalchemy import Select, and_, func, select
 
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import Person, Reminder, Resolution
-from portal.models.members.people import is_notified
+from portal.models.members.people import is_asked, is_notified
 from portal.platform import mail
+from portal.platform.auth.roles import represents_member
 from portal.platform.mail import Letter
 
 #: So many people are written to in one transaction.
@@ -21,6 +22,12 @@ def recipients_among(person_ids: Collection[UUID]) -> Sequence[Person]:
     """Return those of some people who can be written to."""
     query = select(Person).where(Person.id.in_(person_ids), *is_notified())
     return db.session.scalars(query.order_by(Person.id)).all()
+
+
+def count_uninvited(*, now: datetime) -> int:
+    """Count who represents a member and gets no letter of votes or consultations until invited."""
+    people = select(func.count(Person.id)).where(*is_notified(), ~and_(*is_asked()))
+    return db.session.scalars(people.where(represents_member(Person.id, now=now))).one()
 
 
 def would_replace(earlier: Resolution | None, *, reads: bool) -> Sequence[Sentence]:

@@ -5,6 +5,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.governance.blueprint import bp
+from portal.governance.letters import count_uninvited
 from portal.governance.strategy import policy, rules
 from portal.governance.strategy.forms.consultations import (
     EditConsultationForm,
@@ -57,17 +58,17 @@ def consultation(consultation: Consultation) -> ResponseReturnValue:
     writes = actor is not None and policy.office(actor)
     answers = writes and phase is ConsultationPhase.CLOSED
     moves = {move.name for move in CONSULTATION.open_to(consultation, actor=actor)} if actor else ()
+    will_write = "publish" in moves and consultation.asks_members
     return render_template(
         "governance/consultations/consultation.html",
-        consultation=consultation,
-        phase=phase,
-        over=over,
+        consultation=consultation, phase=phase, over=over,
         fingerprint=rules.fingerprint(consultation),
         own=queries.own_responses([consultation], actor=actor)[consultation.id] if actor else (),
         turnout=queries.turnout(consultation) if over or writes else None,
         charts=charts(consultation, queries.tallies(consultation)) if over else (),
         strategies=queries.strategies_from(consultation, actor=actor) if over else (),
         writes=writes, moves=moves,
+        uninvited=count_uninvited(now=request_time()) if will_write else 0,
         waits=answers and queries.unanswered_thought(consultation),
         obstacle="publish" in moves and rules.is_incomplete(consultation, now=request_time()),
     )  # fmt: skip
