@@ -28,6 +28,19 @@ def test_delegates_who_hear_nothing_of_their_event_are_named(browser, make, anna
     assert "Our letters to Anna Vik come back" in browser.get("site.desk").text
 
 
+@pytest.mark.parametrize(("deed", "state"), [("cancel", "confirmed"), ("reject", "requested")])
+def test_a_reason_that_does_not_reach_a_delegate_is_not_called_sent(
+    browser, make, anna, deed, state
+):
+    ticket = make.ticket(make.Event(), 2)
+    delegate = make.delegate(ticket, state, person=anna, name=anna.name, email=anna.email)
+    browser.sign_in(make.staff("events"))
+    browser.fill(f"events.{deed}", {"reason": "For members only."}, id=delegate.id)
+    text = browser.get("site.desk").text
+    assert "the reason is sent" not in text
+    assert "Our letters to Anna Vik come back" in text
+
+
 def test_a_question_to_an_applicant_who_is_not_reached_is_not_called_sent(browser, make, anna):
     company = make.Affiliation(person=anna, role="administrator").organisation
     applied = make.MembershipApplication(

@@ -107,6 +107,13 @@ def redirect_with_message(delegate_id: UUID, text: str) -> ResponseReturnValue:
     return redirect(url_for(".delegate", id=delegate_id))
 
 
+def redirect_after_letter(delegate_id: UUID, text: str) -> ResponseReturnValue:
+    """Go to the page of a delegate, and say that they are told or that their letters come back."""
+    unreached = names_not_reached(Delegate.id == delegate_id)
+    warn_of_unreached(unreached)
+    return redirect_with_message(delegate_id, _("Saved.") if unreached else text)
+
+
 @bp.post("/delegates/<uuid:id>/accept")
 @allows(policy.speaks_for, on=queries.delegate)
 def accept(delegate: Delegate) -> ResponseReturnValue:
@@ -212,7 +219,7 @@ def reject(delegate: Delegate, form: ReasonForm) -> ResponseReturnValue:
             actor=current_actor(),
             now=request_time(),
         )
-        return redirect_with_message(
+        return redirect_after_letter(
             delegate.id, _("The request is not approved, and the reason is sent.")
         )
     fits = DELEGATE.offers("reject", delegate, actor=current_actor())
@@ -224,10 +231,8 @@ def reject(delegate: Delegate, form: ReasonForm) -> ResponseReturnValue:
 def offer(delegate: Delegate) -> ResponseReturnValue:
     """Offer a free place to whoever is next."""
     waiting_list.offer_place(delegate, actor=current_actor(), now=request_time())
-    unreached = names_not_reached(Delegate.id == delegate.id)
-    warn_of_unreached(unreached)
     told = _("The place is offered, and they are told until when it is held.")
-    return redirect_with_message(delegate.id, _("Saved.") if unreached else told)
+    return redirect_after_letter(delegate.id, told)
 
 
 @bp.route("/delegates/<uuid:id>/cancel", methods=["GET", "POST"])
@@ -242,7 +247,7 @@ def cancel(delegate: Delegate, form: ReasonForm) -> ResponseReturnValue:
             actor=current_actor(),
             now=request_time(),
         )
-        return redirect_with_message(
+        return redirect_after_letter(
             delegate.id, _("The registration is cancelled, and the reason is sent.")
         )
     fits = DELEGATE.offers("cancel", delegate, actor=current_actor())
