@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import Exclusion
+from portal.models import Exclusion, TierRequest, TierRequestTakes
 from tests.factories.base import days
 
 
@@ -57,6 +57,30 @@ def test_help_goes_to_the_office_where_the_only_lead_is_not_reached(browser, mak
     asked = make.HelpRequest(item=item, due_on=days(3).date())
     browser.sign_in(make.staff("programmes"))
     assert asked.organisation.display_name in browser.get("site.desk").text
+
+
+def test_who_excludes_alone_reads_that_the_member_is_not_reached(browser, make, bounce):
+    make.MembershipTerms(two_exclude=False)
+    member = make.voting_member()
+    bounce(make.colleague(member))
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.exclude", {"reason": "Broke the statutes."}, slug=member.slug)
+    assert "so tell it yourself" in browser.get("site.desk").text
+
+
+def test_who_declines_a_request_reads_that_the_member_is_not_reached(browser, session, make, anna):
+    period = make.MembershipPeriod()
+    make.Affiliation(person=anna, organisation=period.membership.organisation, role="administrator")
+    request = TierRequest(
+        membership=period.membership,
+        tier=period.tier,
+        takes=TierRequestTakes.NEXT_PERIOD,
+        asked_by_id=anna.id,
+    )
+    session.add(request)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.decline_tier_request", {"reason": "Unpaid fees."}, id=request.id)
+    assert "so tell it yourself" in browser.get("site.desk").text
 
 
 @pytest.mark.parametrize("is_reached", [True, False])

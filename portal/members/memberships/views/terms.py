@@ -82,8 +82,10 @@ def exclude(membership: Membership, form: ExcludeForm) -> ResponseReturnValue:
         actor=current_actor(),
         now=request_time(),
     )
-    decided = row.state is ExclusionState.DECIDED
-    flash(_("The member is excluded.") if decided else _("Proposed. A second person decides it."))
+    if row.state is ExclusionState.DECIDED:
+        flash_written_to(membership.organisation_id, _("The member is excluded."))
+    else:
+        flash(_("Proposed. A second person decides it."))
     return redirect_to_membership(membership)
 
 

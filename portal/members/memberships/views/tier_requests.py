@@ -81,5 +81,5 @@ def decline_tier_request(row: TierRequest, form: RefuseForm) -> ResponseReturnVa
         actor=current_actor(),
         now=request_time(),
     )
-    flash(_("It is declined, and the member knows why."))
+    flash_written_to(row.membership.organisation_id, _("It is declined, and the member knows why."))
     return queue()
