@@ -41,6 +41,7 @@ from portal.models import (
 )
 from portal.models.base import is_one_of
 from portal.models.programmes.cohorts import never_began
+from portal.models.programmes.words import TURNED_DOWN
 from portal.platform import cluster, tokens
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
@@ -344,7 +345,7 @@ def applications_to_ask(*, now: datetime) -> Sequence[UUID]:
     """Return the applicants who were turned down, agreed to it, and whose day has come.
 
     One that has taken part in the programme since is no comparison. Of several applications to one
-    programme the last counts.
+    programme the last that was turned down counts.
     """
     took_part = (
         select(Participation.id)
@@ -357,7 +358,7 @@ def applications_to_ask(*, now: datetime) -> Sequence[UUID]:
         select(later.id)
         .join(its_call, its_call.id == later.call_id)
         .where(later.organisation_id == Application.organisation_id)
-        .where(its_call.programme_id == Call.programme_id)
+        .where(its_call.programme_id == Call.programme_id, later.state.in_(TURNED_DOWN))
         .where(later.figures_agreed_at.is_not(None), later.ended_at > Application.ended_at)
     )
     statement = (

@@ -21,3 +21,19 @@ def test_an_applicant_who_has_taken_part_in_the_programme_since_is_no_comparison
     run_jobs()
     asked = session.scalars(select(FigureRequest).filter_by(application_id=application.id)).all()
     assert len(asked) == (0 if got_in else 1)
+
+
+def test_a_later_application_that_is_withdrawn_does_not_end_the_comparison(
+    browser, session, make, run_jobs, cohort, company, founder
+):
+    theirs = {"organisation": company, "sent": True, "lead_id": founder.id}
+    first = make.Application(
+        call=make.Call(cohort=cohort, closed=True), state=ApplicationState.UNSUCCESSFUL,
+        figures_agreed_at=days(-400), ended_at=days(-370), **theirs,
+    )  # fmt: skip
+    call = make.Call(cohort=make.Cohort(programme=cohort.programme))
+    second = make.Application(call=call, figures_agreed_at=days(-1), **theirs)
+    browser.sign_in(founder)
+    browser.fill("programmes.withdraw", id=second.id)
+    run_jobs()
+    assert session.scalars(select(FigureRequest.application_id)).all() == [first.id]
