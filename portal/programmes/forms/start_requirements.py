@@ -12,7 +12,7 @@ from portal.platform import language
 from portal.programmes.queries.start_requirements import StartItem
 from portal.programmes.service.start_requirements import WHY, RequirementWords
 from portal.web.forms.fields import MaxLength, NewKey, Prose, Trimmed
-from portal.web.forms.form import Edited, Form
+from portal.web.forms.form import Edited, EditedVersion, Form
 from portal.web.forms.words import WordField, choices
 
 LINE = MaxLength(160)
@@ -69,6 +69,7 @@ class EditRequirementForm(Edited, RequirementFields):
 class StartItemForm(Form):
     """Whether a company has done what it owes, or begins without it."""
 
+    edited_version = EditedVersion()
     answer = RadioField(
         _("How does it stand?"), validators=[InputRequired(_("Choose one of these."))]
     )
@@ -81,9 +82,10 @@ class StartItemForm(Form):
     @classmethod
     def about(cls, item: StartItem) -> Self:
         """Begin with how it stands."""
-        check = item.check
-        now = ("waived" if check.waived_because else "done") if check else ""
-        form = cls(data={"answer": now, "waived_because": check and check.waived_because})
+        now = item.answer if item.check else ""
+        form = cls(data={"answer": now, "waived_because": item.waived_because})
+        if form.edited_version.data is None:
+            form.edited_version.data = item.version
         form.answer.choices = [
             SelectChoice("done", _("It is done")),
             SelectChoice("waived", _("The company begins without it")),

@@ -27,6 +27,7 @@ from portal.models import (
     StartRequirement,
     StartRule,
 )
+from portal.platform.versions import short_hash
 from portal.programmes.queries.cohorts import participation as find_participation
 from portal.programmes.queries.portfolio_scope import is_withdrawn
 
@@ -77,6 +78,21 @@ class StartItem:
     def done(self) -> bool:
         """Whether nothing is missing here."""
         return self.seen or self.check is not None
+
+    @property
+    def waived_because(self) -> str:
+        """Why the company begins without it, if it does."""
+        return self.check.waived_because if self.check else ""
+
+    @property
+    def answer(self) -> str:
+        """What staff have said of it."""
+        return "waived" if self.waived_because else "done" if self.check else "missing"
+
+    @property
+    def version(self) -> int:
+        """A number for what staff have said: a check's own begins anew after each “missing”."""
+        return int(short_hash(self.answer, self.waived_because)[:7], 16)
 
 
 def start_items(participation: Participation) -> Sequence[StartItem]:

@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import delete
 
 from portal.aid.wording import in_both
-from portal.core.errors import Mistake, NotAllowed, Refused
+from portal.core.errors import Clash, Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import (
@@ -124,7 +124,13 @@ def programme_of(requirement: StartRequirement, *, actor: Actor) -> Programme:
 
 
 def mark_requirement(
-    item: StartItem, *, is_done: bool, waived_because: str = "", actor: Actor, now: datetime
+    item: StartItem,
+    *,
+    is_done: bool,
+    waived_because: str = "",
+    version: int | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> None:
     """Tick what a company owes or waive it and say why; or say that it is missing after all."""
     participation, requirement = item.participation, item.requirement
@@ -133,6 +139,10 @@ def mark_requirement(
     lock(participation)
     require_open(item, is_done=is_done, now=now)
     check = item.check
+    is_change = (is_done, waived_because) != (check is not None, item.waived_because)
+    if is_change and version not in (None, item.version):
+        theirs = {"answer": item.answer, "waived_because": item.waived_because}
+        raise Clash(theirs, version=item.version)
     if not is_done:
         if check is not None:
             db.session.delete(check)

@@ -123,6 +123,7 @@ def settle_start(item: StartItem, form: StartItemForm) -> ResponseReturnValue:
         item,
         is_done=answer != "missing",
         waived_because=why if answer == "waived" else "",
+        version=form.edited_version.data,
         actor=current_actor(),
         now=request_time(),
     )

@@ -5,6 +5,7 @@ import pytest
 from portal.models import CohortState, FigureRequestState, ParticipationState, StartRule
 from portal.programmes.queries import cohort_companies
 from tests.factories.base import days
+from tests.support.browser import data_to_submit
 
 
 @pytest.fixture
@@ -206,3 +207,23 @@ def test_figures_that_staff_asked_back_are_missing_again(browser, make, team, co
     assert list(lines(browser.get("programmes.participation", id=place.id)).values()) == ["Done"]
     request.state, request.question = FigureRequestState.RETURNED, "Is that in thousands?"
     assert list(lines(browser.get("programmes.participation", id=place.id)).values()) == ["Missing"]
+
+
+@pytest.mark.parametrize("before", ["missing", "done"])
+def test_a_waiver_that_a_colleague_saved_meanwhile_is_shown_before_it_is_replaced(
+    browser, another_browser, make, team, cohort, place, before
+):
+    owed = make.StartRequirement(programme_id=cohort.programme_id, rule=StartRule.MILESTONE)
+    settle, item = "programmes.settle_start", {"id": place.id, "requirement_id": owed.id}
+    browser.sign_in(team)
+    browser.fill(settle, {"answer": before}, **item)
+    opened = data_to_submit(browser.get(settle, **item).select_one("main form"))
+    another_browser.sign_in(make.staff("programmes"))
+    another_browser.fill(settle, {"answer": "missing"}, **item)
+    another_browser.fill(settle, {"answer": "waived", "waived_because": "Set in May."}, **item)
+    page = browser.send(settle, opened | {"answer": "done"}, expect=409, **item)
+    theirs = [each.text for each in page.select(".theirs p:first-of-type")]
+    assert theirs == ["The company begins without it", "Set in May."]
+    for _press in range(2):
+        browser.send(settle, data_to_submit(page.select_one("main form")), **item)
+    assert [*lines(browser.get("programmes.participation", id=place.id)).values()] == ["Done"]
