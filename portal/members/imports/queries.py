@@ -57,7 +57,8 @@ def imports(mark: str | None, *, actor: Actor) -> PageOfRows:
 def select_importers(*, now: datetime) -> Select[Person]:
     """Select the staff who may bring lists in."""
     grants = select_staff_ids(StaffRole.MEMBERSHIP, now=now)
-    return select(Person).where(Person.id.in_(grants)).order_by(Person.id)
+    staff = select(Person).where(Person.id.in_(grants), Person.state == PersonState.ACTIVE)
+    return staff.order_by(Person.id)
 
 
 def select_rows(row: MemberImport) -> Select[ImportRow]:

@@ -126,3 +126,11 @@ def test_a_day_that_may_be_two_is_not_guessed(run, make):
         csv(["Bedrift", "Medlemskap", "Fra"], ["Fjord", "gull", "03/04/2026"]), "--dry-run"
     )
     assert "This may be 3 April 2026 or 4 March 2026." in " ".join(result.output.split())
+
+
+def test_the_command_acts_in_the_name_of_nobody_who_is_blocked(run, session, make):
+    make.staff("membership", name="Staff One")
+    blocked = make.staff("membership", state="blocked")
+    assert "Nobody with this address" in run(csv(HEADINGS, FJORD), "--by", blocked.email).output
+    assert run(csv(HEADINGS, FJORD)).exit_code == 0
+    assert set(session.scalars(select(AuditEvent.actor_name))) == {"Staff One"}
