@@ -55,7 +55,7 @@ def link_for(person: Person, page: str, *, now: datetime) -> str:
 class LetterButton(TypedDict):
     """A letter's button, and whether whoever reads the letter could sign in by it."""
 
-    button: mail.Link
+    button: mail.Link | None
     secret: bool
 
 

@@ -5,10 +5,17 @@ from dataclasses import replace
 from datetime import datetime
 
 from portal.core.wording import N_, Sentence
-from portal.models import Person, PersonalExport, PrivacyKind, PrivacyRequest, PrivacyState
+from portal.models import (
+    Person,
+    PersonalExport,
+    PersonState,
+    PrivacyKind,
+    PrivacyRequest,
+    PrivacyState,
+)
 from portal.platform import mail
 from portal.platform.mail import Letter
-from portal.platform.newcomers import lead_without_inviting
+from portal.platform.newcomers import LetterButton, lead_without_inviting
 from portal.platform.personal_data import DataCategory
 
 OWN = "/account/privacy"
@@ -48,6 +55,13 @@ def copy_ready(person: Person, copy: PersonalExport, *, now: datetime) -> Letter
     )
 
 
+def lead_to_request(request: PrivacyRequest, *, now: datetime) -> LetterButton:
+    """Return the button to a request; none for who is blocked, since it would open nothing."""
+    if request.person.state is PersonState.BLOCKED:
+        return {"button": None, "secret": False}
+    return lead_without_inviting(request.person, OWN, Sentence(N_("See your request")), now=now)
+
+
 def request_received(request: PrivacyRequest, *, now: datetime) -> Letter:
     """Say that a request came, and by when there will be an answer."""
     words = {"moment": request.due_at}
@@ -59,7 +73,7 @@ def request_received(request: PrivacyRequest, *, now: datetime) -> Letter:
             Sentence(N_("We answer before %(moment)s."), words),
             Sentence(N_("If it was not you who asked, answer this letter at once.")),
         ),
-        **lead_without_inviting(request.person, OWN, Sentence(N_("See your request")), now=now),
+        **lead_to_request(request, now=now),
         why=WHY,
     )
 
@@ -75,7 +89,7 @@ def request_extended(request: PrivacyRequest, *, now: datetime) -> Letter:
             Sentence(N_("The reason: %(reason)s"), words),
             COMPLAIN,
         ),
-        **lead_without_inviting(request.person, OWN, Sentence(N_("See your request")), now=now),
+        **lead_to_request(request, now=now),
         why=WHY,
     )
 
@@ -91,7 +105,7 @@ def request_answered(request: PrivacyRequest, *, now: datetime) -> Letter:
         **mail.to(request.person),
         subject=Sentence(N_("The answer to your request")),
         paragraphs=(CLOSING[request.state.value], *quote_answer(request.answer), COMPLAIN),
-        **lead_without_inviting(request.person, OWN, Sentence(N_("See your request")), now=now),
+        **lead_to_request(request, now=now),
         why=WHY_STRUCK if request.state is PrivacyState.WITHDRAWN else WHY,
     )
 

@@ -384,3 +384,15 @@ def test_a_copy_names_the_files_that_are_too_large_for_it(app, browser, session,
     enclosed = [name for name in archive.namelist() if name.startswith("files/")]
     assert [name.partition("-")[2] for name in enclosed] == ["note.pdf"]
     assert archive.read("README.txt").decode().endswith("\nfilm.pdf\n")
+
+
+@pytest.mark.parametrize(("state", "has_link"), [("active", True), ("blocked", False)])
+def test_letters_about_a_request_lead_nobody_who_is_blocked_to_a_password(
+    keeper, session, make, letters, state, has_link
+):
+    person = make.Person(state=state, password_hash=None, last_signed_in_at=None)
+    answers = {"email": person.email, "kind": "access", "received_on": str(today())}
+    keeper.fill("members.enter_privacy_request", answers)
+    id = only(session, PrivacyRequest).id
+    keeper.fill("members.step_privacy_request", {"words": "Not yours."}, id=id, move="refuse")
+    assert ["See your request" in each.text for each in letters(person.email)] == [has_link] * 2
