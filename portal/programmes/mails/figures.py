@@ -26,6 +26,10 @@ QUESTION = (
     N_("Thank you for your figures. We have a question: %(question)s"),
     N_("Correct them, or send them again if they are right."),
 )
+NO_FIGURES = N_("%(company)s has not told its figures of %(day)s.")
+NO_REPLY = N_(
+    "%(company)s has not answered our question about its figures of %(day)s: %(question)s"
+)
 
 Words = tuple[str, Sequence[str]]
 
@@ -68,7 +72,7 @@ def call_letter(request: FigureRequest, cohort: Cohort, person: Person) -> Lette
     """Ask somebody on the team to call a company that answers no letter."""
     subject = N_("Call %(company)s about its figures")
     texts = (
-        N_("%(company)s has not told its figures of %(day)s."),
+        NO_REPLY if request.state is FigureRequestState.RETURNED else NO_FIGURES,
         N_("Call them, and enter what you learn. That a company is closed, sold or cannot be"
            " reached is an answer, too."),
     )  # fmt: skip

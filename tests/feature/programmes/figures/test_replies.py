@@ -1,7 +1,11 @@
 """What a company writes when staff ask back is never lost without a word."""
 
-import pytest
+from datetime import date
 
+import pytest
+from sqlalchemy import select
+
+from portal.models import OutgoingMail, ParticipationState
 from tests.feature.programmes.figures.request_steps import newest_link
 from tests.support.browser import data_to_submit
 
@@ -35,3 +39,16 @@ def test_a_reply_is_corrected_like_the_figures(browser, figure_request, token, c
     assert "300, or 3?" in browser.get("figures.answer", token=token, correct=1).text
     browser.fill("figures.answer", change, token=token, correct=1)
     assert figure_request.reply == reply
+
+
+def test_who_is_asked_to_call_reads_the_question_that_is_open(
+    session, place, token, later, run_jobs
+):
+    place.left_on, place.state = date(2026, 3, 18), ParticipationState.GRADUATED
+    for day in (19, 24, 31):
+        later(2026, 3, day)
+        run_jobs()
+    calls = select(OutgoingMail.text).where(OutgoingMail.subject.startswith("Call"))
+    text = " ".join(session.scalars(calls).one().split())
+    assert "has not told" not in text
+    assert "has not answered our question about its figures of 2 March 2026: 300, or 3?" in text
