@@ -25,6 +25,7 @@ from portal.models import (
     StaffRole,
 )
 from portal.models.programmes.conflicts import select_conflicted_applications
+from portal.programmes.queries.portfolio_scope import is_of_any_place
 from portal.programmes.queries.report_sections import came_with_a_place
 from portal.programmes.rules.funder_reports import (
     ReportSection,
@@ -132,6 +133,17 @@ def closed_records(*, actor: Actor) -> Collection[str]:
     return {
         str(id) for id in db.session.scalars(union_all(select_conflicted_applications(actor), own))
     }
+
+
+def removed_records(report: FunderReport) -> Collection[str]:
+    """Return the requests for figures and the budget lines that a draft lists and that are gone."""
+    if report.state is ReportState.HANDED_OVER:
+        return ()  # it links to nothing
+    sections = map(ReportSection.of, report.content.get("sections", ()))
+    listed = {id for each in sections if each.key in ("answers", "money") for id in each.records}
+    requests = select(FigureRequest.id).where(is_of_any_place(report.programme))
+    lines = select(BudgetLine.id).where(BudgetLine.programme_id == report.programme_id)
+    return listed - {str(id) for id in db.session.scalars(union_all(requests, lines))}
 
 
 def budget(programme: Programme) -> Sequence[ResultRow]:

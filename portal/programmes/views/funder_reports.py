@@ -55,7 +55,7 @@ def page_of(report: FunderReport, form: HandOverForm) -> ResponseReturnValue:
         report=report,
         sections=presentation.sections_of(report),
         earlier=queries.disclosed_before(report),
-        closed=queries.closed_records(actor=current_actor()),
+        closed={*queries.closed_records(actor=current_actor()), *queries.removed_records(report)},
         gaps=presentation.describe_gaps(report),
         presentation=presentation,
     )

@@ -9,7 +9,7 @@ from sqlalchemy import select
 from portal.core import clock
 from portal.members.privacy.retention import batches
 from portal.members.privacy.retention.rules import BY_KEY
-from portal.models import Cluster
+from portal.models import BudgetLine, Cluster
 from portal.platform.database import transaction
 from portal.programmes import jobs as programme_jobs
 from tests.feature.programmes.report_data import made
@@ -220,3 +220,25 @@ def test_what_it_says_of_the_older_aid_of_a_company_goes_with_its_lists(
     assert f"{name} was given" in browser.get("programmes.funder_report", id=report.id).text
     clear(app, session, "report_lists")
     assert name not in browser.get("programmes.funder_report", id=report.id).text
+
+
+def test_a_draft_does_not_link_to_figures_that_were_cleared(app, browser, session, programme, tell):
+    tell(programme, 1, a=77)
+    tell(programme, 11, a=80)
+    draft = made(app, browser, session, programme)
+    clear(app, session, "figures")
+    page = browser.get("programmes.funder_report", id=draft.id)
+    cleared, kept = page.select("[aria-labelledby=answers] tbody tr")
+    assert not cleared.select("a")
+    browser.open("GET", kept.select_one("a")["href"], expect=200)
+
+
+def test_a_draft_does_not_link_to_a_budget_line_that_was_removed(app, browser, session, programme):
+    for title in ("Rent", "Travel"):
+        line = {"title": title, "year": "2025", "amount": "1000"}
+        browser.fill("programmes.budget", line, id=programme.id)
+    gone, kept = session.scalars(select(BudgetLine))
+    draft = made(app, browser, session, programme)
+    browser.send("programmes.remove_budget_line", id=gone.id)
+    page = browser.get("programmes.funder_report", id=draft.id)
+    assert [a.text for a in page.select("[aria-labelledby=money] tbody a")] == [kept.title]
