@@ -128,7 +128,7 @@ def loads(*, now: datetime, mentor: Mentor | None = None) -> Mapping[UUID, Load]
     minutes = held_minutes(now=now, mentor=mentor)
     return defaultdict(Load) | {
         id: Load(
-            companies=len(agreed[id]),
+            companies=len({each.organisation_id for each in agreed[id]}),
             agreed=sum((each.monthly for each in agreed[id]), Fraction(0)),
             used=minutes.get((id, True), 0),
             unconfirmed=minutes.get((id, False), 0),
@@ -143,9 +143,9 @@ def commitments(
     """Return what every mentor has agreed on, or one of them, perhaps but for one company."""
     rows = select_active_mentorings(mentor).where(Mentoring.id != but.id if but else true())
     agreed: dict[UUID, list[Commitment]] = defaultdict(list)
-    for mentor_id, hours, first, ends_on in db.session.execute(rows):
+    for mentor_id, hours, first, ends_on, organisation_id in db.session.execute(rows):
         monthly = monthly_hours(max(0, hours), first=first, last=ends_on)
-        agreed[mentor_id].append(Commitment(monthly, ends_on))
+        agreed[mentor_id].append(Commitment(monthly, ends_on, organisation_id))
     return agreed
 
 
@@ -169,7 +169,7 @@ def counts_for_mentoring() -> ColumnElement[bool]:
     )
 
 
-def select_active_mentorings(mentor: Mentor | None) -> Select[UUID, int, date, date]:
+def select_active_mentorings(mentor: Mentor | None) -> Select[UUID, int, date, date, UUID]:
     """Select what mentors have agreed on with companies, from and until when."""
     held_before = select(func.coalesce(func.sum(MentorSession.minutes), 0)).where(
         Mentoring.raised_on.is_not(None),
@@ -180,7 +180,7 @@ def select_active_mentorings(mentor: Mentor | None) -> Select[UUID, int, date, d
     hours = Mentoring.hours - held_before.scalar_subquery() // 60
     first = func.coalesce(Mentoring.raised_on, Mentoring.began_on)
     statement = (
-        select(Mentoring.mentor_id, hours, first, Cohort.ends_on)
+        select(Mentoring.mentor_id, hours, first, Cohort.ends_on, Participation.organisation_id)
         .join(Mentoring.participation)
         .join(Participation.cohort)
         .where(GOES_ON)

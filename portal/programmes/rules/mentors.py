@@ -34,6 +34,7 @@ class Commitment(NamedTuple):
 
     monthly: Fraction
     last: date
+    organisation_id: UUID
 
 
 def share_of_days(first: date, last: date, *, between: tuple[date, date]) -> Fraction:

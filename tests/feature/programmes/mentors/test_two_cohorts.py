@@ -15,3 +15,16 @@ def test_the_cohort_that_a_mentor_follows_is_proposed_and_named(
     assert [each["value"] for each in chosen] == [str(place.id)]
     browser.fill("mentors.book", {"participation_id": str(second.id), "topic": "Price"}, id=free.id)
     assert "Accelerator" in browser.get("mentors.session", id=free.id).select_one(".facts").text
+
+
+def test_the_pool_counts_a_company_once_that_a_mentor_follows_in_both(
+    browser, make, team, company, mentor, mentoring
+):
+    other = make.Cohort(held=1, state=CohortState.RUNNING)
+    second = make.Participation(cohort=other, organisation=company, state=ParticipationState.ACTIVE)
+    browser.sign_in(team)
+    answers = {"goal": "Export", "hours": "1", "mentor_id": str(mentor.id)}
+    browser.fill("mentors.match", answers, id=second.id)
+    assert browser.get("mentors.index").select_one("[data-label=Companies]").text == "1"
+    make.Mentoring(mentor=mentor)
+    assert browser.get("mentors.index").select_one("[data-label=Companies]").text == "2"
