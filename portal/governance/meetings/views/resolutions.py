@@ -110,6 +110,7 @@ def redirect_to_resolution(follow_up: FollowUp) -> ResponseReturnValue:
 def entrust_resolution(resolution: Resolution, form: OwnerForm) -> ResponseReturnValue:
     """Choose who sees to a resolution."""
     if not form.accepted:
+        service.require_impartial(resolution, actor=current_actor())
         closed = service.why_not_entrusted(resolution, queries.follow_up_of(resolution))
         return form.page("governance/resolutions/owner.html", resolution=resolution, closed=closed)
     owner_id, due_on = form.owner_id.data, form.due_on.data
@@ -123,6 +124,7 @@ def entrust_resolution(resolution: Resolution, form: OwnerForm) -> ResponseRetur
 def finish_follow_up(follow_up: FollowUp, form: FinishForm) -> ResponseReturnValue:
     """Say that what a resolution asks for is done."""
     if not form.accepted:
+        service.require_impartial(follow_up.resolution, actor=current_actor())
         closed = FOLLOW_UP.why_closed("finish", follow_up, actor=current_actor())
         return form.page("governance/resolutions/done.html", follow_up=follow_up, closed=closed)
     note, actor = form.note.data or "", current_actor()

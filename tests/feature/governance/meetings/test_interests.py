@@ -187,6 +187,8 @@ def test_a_chair_who_reads_it_as_a_member_has_no_say_in_its_task(
     page = browser.get("governance.resolution", id=id)
     browser.send(f"governance.{deed}", {"owner_id": str(eva.id)}, id=id, expect=403)
     assert not page.select("main form, main a[href$=owner]")
+    if deed in {"finish_follow_up", "entrust_resolution"}:
+        assert "You stepped out" in browser.get(f"governance.{deed}", id=id, expect=403).text
 
 
 @pytest.mark.parametrize("in_writing", [False, True])
