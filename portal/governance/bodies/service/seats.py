@@ -457,7 +457,7 @@ def accept_rules(seat: BodySeat, revision_id: UUID | None, *, actor: Actor, now:
     require_open(seat, now=now)
     if accepted := accepted_rules(revision_id):
         for term in queries.open_seats(seat.body, now=now):  # also those that are to come
-            if term is seat or (term.person_id == seat.person_id and not term.rules_id):
+            if term.person_id == seat.person_id and not term.rules_id:
                 term.rules_id, term.rules_accepted_at = accepted.id, now
         record(BodyAction.RULES_ACCEPTED, seat, actor=actor, now=now)
         db.session.flush()

@@ -99,6 +99,9 @@ def voters(of: WrittenProcedure, *, now: datetime) -> Sequence[BodySeat]:
     counted_at = of.resolution.created_at if of.resolution else now
     last_moment = of.closes_at - timedelta.resolution  # terms may end just when it closes
     rows = select_votes(of.body_id, now=min(counted_at, last_moment))
+    if of.state is WrittenState.OPEN:
+        in_time = BodySeat.rules_accepted_at < of.closes_at
+        rows = rows.where(in_time | ~BodySeat.body.has(Body.rivals))
     if (ids := counted_seats(of)) is not None:
         rows = select(BodySeat).where(BodySeat.id.in_(ids))
     seats = db.session.scalars(rows.options(joinedload(BodySeat.person))).all()

@@ -1,5 +1,7 @@
 """Among competitors, an answer in writing outlasts its giver's next term."""
 
+from datetime import timedelta
+
 import pytest
 from sqlalchemy import select
 
@@ -7,6 +9,7 @@ from portal.models import BodySeat
 from portal.platform.language import day_of
 from tests.factories.base import days
 from tests.feature.governance.meetings.test_written_procedures import answer, close
+from tests.support.browser import data_to_submit
 
 
 @pytest.fixture
@@ -65,3 +68,27 @@ def test_who_gets_a_vote_when_the_rules_are_dropped_is_asked(
     make.WrittenProcedure(body=board, closes_at=days(3))
     office.fill("governance.edit_body", {"rivals": ""}, slug="styret")
     assert [each.person_id for each in mails() if "Answer by" in each.subject] == [per.id]
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(
+    ("minutes", "state"),
+    [([-1], "no_quorum"), ([0], "decided"), ([1], "decided"), ([-1, 1], "no_quorum")],
+)
+def test_only_who_accepted_the_rules_before_it_closed_is_counted(
+    app, at, office, browser, session, make, board, elect, minutes, state
+):
+    kari, per = elect("Kari Lie"), elect("Per Dahl")
+    office.fill("governance.edit_body", {"rivals": "y"}, slug="styret")
+    browser.sign_in(kari.person)
+    browser.fill("governance.accept_rules", {"accepts": "y"}, id=kari.id)
+    asked = make.WrittenProcedure(body=board, closes_at=days(0.1))
+    answer(browser, kari.person, asked, "yes")
+    browser.sign_in(per.person)
+    form = data_to_submit(browser.get("governance.accept_rules", id=per.id).main.form)
+    for minute in minutes:
+        at(asked.closes_at + timedelta(minutes=minute))
+        browser.send("governance.accept_rules", form | {"accepts": "y"}, id=per.id)
+    close(app, at)
+    session.expire_all()
+    assert asked.state == state
