@@ -31,6 +31,7 @@ from portal.governance.bodies.service.successions import (
     HANDED_ON,
     ask_who_follows,
     dropped_successors,
+    is_alike,
     predecessors,
     require_one_successor,
     require_vote_kept,
@@ -415,12 +416,12 @@ def belongs(person: Person, organisation_id: UUID | None, *, now: datetime) -> b
     return db.session.scalar(query.limit(1)) is not None
 
 
-def describe_given_up(seat: BodySeat) -> Sequence[Sentence]:
-    """Say which seats somebody leaves for one that they were appointed to."""
+def describe_given_up(seat: BodySeat, *, handed_on: bool = False) -> Sequence[Sentence]:
+    """Say which seats somebody leaves for a new one; if `handed_on`, only those in another role."""
     return [
         Sentence(GIVEN_UP, {"name": seat.person.name, "role": earlier.role})
         for earlier in predecessors(seat)
-        if earlier.person_id == seat.person_id
+        if earlier.person_id == seat.person_id and not (handed_on and is_alike(earlier, seat))
     ]
 
 

@@ -27,8 +27,6 @@ def appoint(body: Body, form: AppointForm) -> ResponseReturnValue:
     actor, now = current_actor(), request_time()
     seat = service.appoint(body, form.invitee(), form.terms(), actor=actor, now=now)
     flash_new(seat)
-    for given_up in service.describe_given_up(seat):
-        flash(translate_sentence(given_up), "info")
     if reason := service.why_inactive(seat, now=now):
         flash(translate_sentence(reason), "wait")
     return redirect(url_for(".body", slug=body.slug))
@@ -48,15 +46,15 @@ def hand_on_seat(seat: BodySeat, form: NextTermForm) -> ResponseReturnValue:
     following = service.hand_on(
         seat, form.invitee(), form.days(), organisation=organisation, actor=actor, now=now
     )
-    flash_new(following)
+    flash_new(following, handed_on=True)
     if reason := service.why_inactive(following, now=now):
         flash(translate_sentence(reason), "wait")
     has_left = seat.person_id == actor.id and following.person.id != actor.id
     return redirect(url_for(".bodies") if has_left and not policy.office(actor) else back)
 
 
-def flash_new(seat: BodySeat) -> None:
-    """Say that a seat is entered, and whether its holder hears of it."""
+def flash_new(seat: BodySeat, *, handed_on: bool = False) -> None:
+    """Say that a seat is entered, whether its holder hears of it, and which they leave for it."""
     name = seat.person.name
     if is_past(seat, now=request_time()):
         said = _("The term of %(name)s is entered. It is over, so there is no letter.", name=name)
@@ -64,6 +62,8 @@ def flash_new(seat: BodySeat) -> None:
     else:
         said = _("%(name)s has a seat, and gets a letter about it.", name=name)
         flash_people_told([seat.person.email], said)
+    for given_up in service.describe_given_up(seat, handed_on=handed_on):
+        flash(translate_sentence(given_up), "info")
 
 
 @bp.post("/boards/seats/<uuid:id>/end")

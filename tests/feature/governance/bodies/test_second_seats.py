@@ -76,3 +76,20 @@ def test_a_successor_of_two_organisations_sits_for_the_member(office, session, m
     make.Affiliation(person=person, organisation=member, starts_at=days(-9))
     office.fill("governance.hand_on_seat", {"email": person.email}, id=seat.id)
     assert [each.organisation for each in seats(session, person=person)] == [member]
+
+
+def test_whoever_hands_a_seat_to_the_chair_reads_that_the_chair_is_given_up(office, make, group):
+    chair = make.BodySeat(body=group, role=SeatRole.CHAIR, person__name="Liv Moe")
+    seat, other = make.BodySeat(body=group), make.BodySeat(body=group)
+    office.fill("governance.hand_on_seat", {"email": chair.person.email}, id=seat.id)
+    page = office.get("governance.body", slug=group.slug)
+    assert "Liv Moe leaves the earlier one (Chair)." in page.text
+    assert "they leave that seat" in office.get("governance.hand_on_seat", id=other.id).text
+
+
+def test_another_term_is_no_seat_given_up(office, session, make, group):
+    make.BodySeat(body=group, ends_at=days(20))
+    for _term_and_correction in range(2):
+        term = {"starts_on": f"{days(21):%F}"}
+        office.fill("governance.hand_on_seat", term, id=seats(session)[-1].id)
+        assert "Nobody has two seats" not in office.get("governance.body", slug=group.slug).text
