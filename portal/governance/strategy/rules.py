@@ -8,6 +8,7 @@ from portal.models import (
     ConsultationAnswer,
     ConsultationPhase,
     ConsultationState,
+    GovernanceAudience,
     Strategy,
     StrategyAction,
     StrategyState,
@@ -65,6 +66,13 @@ def fingerprint(consultation: Consultation) -> str:
     questions = sorted((each.id, each.version) for each in consultation.questions)
     bodies = sorted(body.id for body in consultation.bodies)
     return short_hash(consultation.version, questions, bodies)
+
+
+def readers_fingerprint(consultation: Consultation) -> str:
+    """Return a short hash of who reads the answers, to detect changes since a page was read."""
+    if consultation.audience is not GovernanceAudience.BODY:
+        return short_hash(consultation.audience.value)
+    return short_hash(consultation.asks_members, sorted(body.id for body in consultation.bodies))
 
 
 def is_incomplete(consultation: Consultation, *, now: datetime) -> Sentence | None:

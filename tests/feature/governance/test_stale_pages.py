@@ -70,3 +70,23 @@ def test_a_consultation_that_was_changed_is_read_before_it_is_published(
     assert draft.state is ConsultationState.DRAFT
     office.press("governance.consultation", "Publish", id=draft.id)
     assert draft.state is ConsultationState.PUBLISHED
+
+
+@pytest.mark.parametrize("change", ["audience", "bodies", "title_en"])
+def test_an_answer_waits_only_if_its_readers_were_changed(browser, colleague, make, change):
+    question = make.ConsultationQuestion(consultation__audience="body")
+    firm, page = make.voting_member(), "governance.consultation_response"
+    response = make.ConsultationResponse(consultation=question.consultation, organisation=firm)
+    browser.sign_in(make.colleague(firm))
+    typed = data_to_submit(browser.get(page, id=response.id).main.form)
+    typed[f"answer_{question.id.hex}"] = "We lose money."
+    new = {"audience": "everybody", "bodies": str(make.Body().id), "title_en": "Other"}[change]
+    colleague.fill("governance.edit_consultation", {change: new}, id=response.consultation_id)
+    if change != "title_en":
+        again = browser.send(page, typed, id=response.id, expect=422).main
+        assert "Who can read the answers has changed" in again.text
+        assert response.sent_at is None
+        typed = data_to_submit(again.form)
+    browser.send(page, typed, id=response.id)
+    assert response.sent_at
+    assert [each.text for each in response.answers] == ["We lose money."]

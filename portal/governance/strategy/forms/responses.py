@@ -9,11 +9,12 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import StopValidation
 
 from portal.core.wording import Bilingual
+from portal.governance.strategy.rules import readers_fingerprint
 from portal.governance.strategy.service.responses import ResponseData, field_of, saved_answers
 from portal.models import ConsultationQuestion, ConsultationQuestionKind, ConsultationResponse
 from portal.platform.language import localized_text
 from portal.web.forms.fields import MaxLength, Prose, Validator
-from portal.web.forms.form import EditedVersion, Form
+from portal.web.forms.form import EditedVersion, Form, SeenFingerprint
 
 #: What each number of a rating says, whatever is asked: how good something is, or how important.
 RATINGS = ((5, _("5, highest")), (4, "4"), (3, "3"), (2, "2"), (1, _("1, lowest")))
@@ -68,6 +69,7 @@ class ResponseForm(Form):
 
     response: ClassVar[ConsultationResponse]
     edited_version = EditedVersion()
+    seen = SeenFingerprint()
     named = BooleanField(
         _("Our name may stand beside what we wrote"),
         description=_("Otherwise it is shown without a name."),
@@ -86,6 +88,7 @@ class ResponseForm(Form):
             form.named.label.text = gettext("My name may stand beside what I wrote")
         if form.edited_version.data is None:
             form.edited_version.data = response.version
+        form.seen.current = readers_fingerprint(response.consultation)
         return form
 
     @property
@@ -97,4 +100,4 @@ class ResponseForm(Form):
         """Return what was answered."""
         questions = self.response.consultation.questions
         answers = {question.id: self[field_of(question.id)].data for question in questions}
-        return ResponseData(answers=answers, named=bool(self.named.data))
+        return ResponseData(answers=answers, named=bool(self.named.data), seen=self.seen.data)

@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import and_, select, update
 from sqlalchemy.orm import selectinload
 
-from portal.core.errors import Refused, present
+from portal.core.errors import Mistake, Refused, present
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.strategy import mails, rules
@@ -37,6 +37,10 @@ from portal.platform.organisations import BINDING, people_to_notify
 from portal.platform.versions import bump_version, require_version
 
 INVITE = "consultations.invite"
+OTHER_READERS = Sentence(
+    N_("Who can read the answers has changed since you opened this page. Check it above, then try"
+       " again.")
+)  # fmt: skip
 SEAT_OVER = Sentence(
     N_("Your seat has ended, so you can change this answer, but not take it back.")
 )
@@ -48,6 +52,8 @@ class ResponseData:
 
     answers: Mapping[UUID, int | str | None]
     named: bool = False
+    #: The fingerprint of the readers for whom they were written.
+    seen: str | None = None
 
 
 def add_responses(consultation: Consultation, *, now: datetime) -> None:
@@ -101,6 +107,9 @@ def answer(
     lock_response(response)
     require_version(response, version, theirs=saved_answers(response))
     require_open(response, now=now)
+    db.session.expire(response.consultation, ["bodies"])
+    if data.seen and data.seen != rules.readers_fingerprint(response.consultation):
+        raise Mistake("seen", OTHER_READERS)
     write_answers(response, data)
     response.named, response.author_id, response.saved_at = data.named, actor.id, now
     if send or response.sent_at:
