@@ -169,6 +169,17 @@ class EditBodyForm(Edited, BodyForm):
         description=_("Tick it if the number was wrong. Otherwise they keep the one they had."),
     )
 
+    @classmethod
+    def about(cls, *subjects: Body) -> Self:
+        """Warn that becoming a board gives nobody new days to set up a second factor."""
+        form: Self = super().about(*subjects)
+        if subjects[0].kind is not BodyKind.BOARD:
+            form.kind.description = _(
+                "People in a board may need a second factor, such as a passkey. Ask them to set one"
+                " up before you choose “Board”: without it they can lose access at once."
+            )
+        return form
+
 
 class SuccessorForm(InvitationFields):
     """Who gets a seat, and for how long."""

@@ -166,3 +166,10 @@ def test_who_changed_employer_gets_the_seat_back_for_the_new_one(office, make, s
     seat = make.BodySeat(body=make.Body(), awaits_successor=True, reason="left", **over)
     office.fill("governance.hand_on_seat", {"email": person.email}, id=seat.id)
     assert [each.organisation for each in seats(session)] == [old, new]
+
+
+def test_the_office_is_warned_of_second_factors_before_it_makes_a_board(office, make):
+    slug, warning = make.Body(**GROUP).slug, "they can lose access at once"
+    assert warning in office.get("governance.edit_body", slug=slug).text
+    office.fill("governance.edit_body", {"kind": "board"}, slug=slug)
+    assert warning not in office.get("governance.edit_body", slug=slug).text
