@@ -11,7 +11,7 @@ from portal.demo.scenes.meetings import find_item
 from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.extensions import db
-from portal.governance.strategy.service import consultations, responses, strategies
+from portal.governance.strategy.service import consultations, readings, responses, strategies
 from portal.models import (
     Consultation,
     ConsultationAnswer,
@@ -219,7 +219,7 @@ def update_action(demo: Demo, action: Entry, reading: list[Any], *, now: datetim
     """Let its owner tell how far an action is."""
     row, (_day, value, note) = one(StrategyAction, title_en=action["title_en"]), reading
     actor = demo.actor(action["owner"], now=now)
-    strategies.update_action(row, value * 100, read_on=now.date(), note=note, actor=actor, now=now)
+    readings.update_action(row, value * 100, read_on=now.date(), note=note, actor=actor, now=now)
 
 
 def write_review(demo: Demo, plan: Entry, *, now: datetime) -> None:

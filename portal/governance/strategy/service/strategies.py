@@ -1,4 +1,4 @@
-"""How a version of the strategy is written, read, adopted, and followed."""
+"""How a version of the strategy is written, read, adopted, and reviewed."""
 
 from collections.abc import Iterable
 from dataclasses import asdict, dataclass
@@ -10,12 +10,12 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import InstrumentedAttribute
 from uuid_utils.compat import uuid7
 
-from portal.core.errors import Mistake, NotAllowed, Refused
+from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.queries.seats import has_left
 from portal.governance.meetings.service.resolutions import next_number
-from portal.governance.strategy import mails, policy, rules
+from portal.governance.strategy import mails, rules
 from portal.governance.strategy.audit_actions import StrategyAuditAction
 from portal.governance.strategy.queries import strategies as queries
 from portal.governance.strategy.workflow import STRATEGY
@@ -39,7 +39,6 @@ from portal.models import (
 from portal.platform import audit, cluster, language, mail
 from portal.platform.audit import About
 from portal.platform.locks import lock
-from portal.platform.repeats import is_repeat
 from portal.platform.versions import require_version
 from portal.web.paragraphs import plain_text
 
@@ -396,43 +395,6 @@ def share(strategy: Strategy, *, public: bool, actor: Actor, now: datetime) -> N
     if strategy.audience is not audience:
         strategy.audience = audience
         audit.record(StrategyAuditAction.SHARED, strategy, actor=actor, now=now)
-
-
-def may_update(action: StrategyAction, *, actor: Actor) -> bool:
-    """Tell whether somebody updates an action, in its latest version too: they share figures."""
-    return policy.updates(actor, action) and policy.updates(actor, queries.latest_copy(action))
-
-
-def update_action(
-    action: StrategyAction,
-    value: int | None,
-    *,
-    read_on: date,
-    note: str = "",
-    key: UUID | None = None,
-    actor: Actor,
-    now: datetime,
-) -> None:
-    """Write down how far an action was on a day; earlier readings stay."""
-    if not may_update(action, actor=actor):
-        raise NotAllowed
-    if is_repeat(key, value, read_on, note, now=now):
-        return
-    reading = StrategyReading(
-        action_id=action.history_id, read_on=read_on, value=value, note=note, created_at=now
-    )
-    db.session.add(reading)
-    audit.record(StrategyAuditAction.UPDATED, action, actor=actor, now=now)
-
-
-def remove_readings(action: StrategyAction, day: date, *, actor: Actor, now: datetime) -> None:
-    """Take back what was told of an action for a day."""
-    of_day = select(StrategyReading).filter_by(action_id=action.history_id, read_on=day)
-    if readings := db.session.scalars(of_day.with_for_update()).all():
-        for reading in readings:
-            db.session.delete(reading)
-        about = About(details={"day": day.isoformat()})
-        audit.record(StrategyAuditAction.UPDATE_REMOVED, action, actor=actor, now=now, about=about)
 
 
 def hand_over(action: StrategyAction, owner_id: UUID, *, actor: Actor, now: datetime) -> None:

@@ -4,7 +4,6 @@ from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
-from portal.core.errors import NotAllowed
 from portal.governance.blueprint import bp
 from portal.governance.strategy import policy, rules
 from portal.governance.strategy.forms.strategies import (
@@ -17,6 +16,7 @@ from portal.governance.strategy.forms.strategies import (
     UpdateForm,
 )
 from portal.governance.strategy.queries import strategies as queries
+from portal.governance.strategy.service import readings
 from portal.governance.strategy.service import strategies as service
 from portal.governance.strategy.views.strategies import back_to
 from portal.models import Strategy, StrategyAction, StrategyAim
@@ -84,7 +84,7 @@ def strategy_action(action: StrategyAction) -> ResponseReturnValue:
         readings=queries.readings(action, request.args.get("mark")),
         thoughts=queries.thoughts_in(action, actor=actor),
         progress=rules.progress,
-        updates=actor is not None and service.may_update(action, actor=actor),
+        updates=actor is not None and readings.may_update(action, actor=actor),
         removes=actor is not None and policy.removes_readings(actor, action),
         writes=actor is not None and policy.office(actor),
         editable=rules.why_frozen(action.aim.strategy) is None,
@@ -120,13 +120,12 @@ def remove_strategy_action(action: StrategyAction) -> ResponseReturnValue:
 def update_strategy_action(action: StrategyAction, form: UpdateForm) -> ResponseReturnValue:
     """Say how far an action is today."""
     if not form.accepted:
-        if not service.may_update(action, actor=current_actor()):
-            raise NotAllowed
+        readings.require_updater(action, actor=current_actor())
         latest = queries.latest_readings([action], action.aim.strategy).get(action.history_id)
         return form.page("governance/strategy/update.html", action=action, latest=latest)
     value = form.value.data if form.measured else None
     reading = {"read_on": form.read_on.data, "note": form.note.data or "", "key": form.key.data}
-    service.update_action(action, value, **reading, actor=current_actor(), now=request_time())
+    readings.update_action(action, value, **reading, actor=current_actor(), now=request_time())
     flash(_("Thank you. Readers of the strategy see it now."), "good")
     return redirect(url_for(".strategy_action", id=action.id))
 
@@ -137,7 +136,7 @@ def remove_strategy_reading(action: StrategyAction, form: ReadingDayForm) -> Res
     """Take back what was told of an action for a day."""
     if form.accepted:
         day = form.read_on.data
-        service.remove_readings(action, day, actor=current_actor(), now=request_time())
+        readings.remove_readings(action, day, actor=current_actor(), now=request_time())
         flash(_("What was told for that day is removed."), "good")
     return redirect(url_for(".strategy_action", id=action.id))
 
