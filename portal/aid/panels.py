@@ -29,7 +29,7 @@ NO_RATE = Line(
 )
 NO_HISTORY = Line(
     title=Sentence(N_("Confirm what companies were given before")),
-    why=Sentence(N_("A place or help that is aid waits for it.")),
+    why=Sentence(N_("Until then they cannot get a place or help that counts as aid.")),
     endpoint="aid.index",
     values={"_anchor": "unknown"},
 )

@@ -109,8 +109,8 @@ class NextStepForm(Form):
     """In which programme a company goes on."""
 
     next_programme_id = SelectField(
-        _("Where does it go on?"),
-        description=_("This is no result: what the company reached here stays as it is."),
+        _("Which programme does it move on to?"),
+        description=_("This does not change the company’s result in this cohort."),
         coerce=as_choice,
     )
 

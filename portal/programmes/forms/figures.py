@@ -39,7 +39,7 @@ MEANT_OTHERWISE = N_(
 )
 BELOW_ZERO = N_("A figure here cannot be below 0. You wrote “%(typed)s”.")
 NOT_WHOLE = N_("Only whole numbers count here. Did you mean %(below)s or %(above)s?")
-AS_BEFORE = N_("What you had not written is filled in as last time.")
+AS_BEFORE = N_("We filled in the blanks with your previous figures.")
 NOTHING_NEW = N_("Where only what is new since then counts, that is 0.")
 STILL_EMPTY = N_("What you did not answer then is empty, which is no answer, and not 0.")
 NOTHING = _("Write at least one figure, or say what has become of the company.")
@@ -358,7 +358,7 @@ class HandOverForm(BlankForm):
         validators=[DataRequired(_("Write the e-mail address.")), *ADDRESS],
     )
     replaces = BooleanField(
-        _("Take back the links that were sent on before"),
+        _("Disable the links that were forwarded earlier"),
         description=_("Tick this if one went to a wrong address."),
     )
     key = FormKey()

@@ -104,7 +104,7 @@ class AwayForm(Form):
 
     away_from = DayField(
         _("Away from"),
-        description=_("Left empty like the next, the mentor is back."),
+        description=_("To end the absence, leave both dates empty."),
         validators=[Optional()],
     )
     away_until = DayField(_("Until"), validators=[Optional()])

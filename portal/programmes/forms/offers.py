@@ -26,7 +26,7 @@ class AcceptForm(Form):
 
     name = Trimmed(
         _("Your name"),
-        description=_("It stands as a signature under the agreement, with this moment."),
+        description=_("It is recorded as your signature, with the date and time."),
         validators=[
             DataRequired(_("Write your name, as you sign.")),
             MaxLength(120),

@@ -125,7 +125,7 @@ class UnusedAidForm(Form):
     """How much of its aid a company did not use, and why."""
 
     amount = EuroSum(
-        _("What it did not use, in euro"), [InputRequired(_("Write an amount. 0 is one."))]
+        _("What it did not use, in euro"), [InputRequired(_("Write an amount, or 0 if none."))]
     )
     reason = Trimmed(_("Why?"), REASON, description=_("The company reads this."))
 

@@ -49,7 +49,7 @@ def company_finished(
     paragraphs = (
         N_("“%(cohort)s” is over, and %(company)s has finished it without graduating."),
         WHY,
-        N_("What you reached is kept, and you can read it whenever you like."),
+        N_("Your results are kept, and you can view them at any time."),
     )
     words = (N_("“%(cohort)s” is over"), paragraphs)
     values = cohorts.sentence_values(participation) | {"reason": reason}

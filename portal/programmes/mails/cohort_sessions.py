@@ -30,8 +30,8 @@ CANCELLED: Words = (
 )
 RELEASED: Words = (
     N_("Out of your calendar: “%(title)s” on %(when)s"),
-    (N_("You do not answer for a company in “%(cohort)s” any more. Your calendar strikes"
-        " “%(title)s” out."),),
+    (N_("You are no longer responsible for a company in “%(cohort)s”. “%(title)s” will show as"
+        " cancelled in your calendar."),),
 )  # fmt: skip
 
 

@@ -93,7 +93,7 @@ def congratulations(participation: Participation, people: Iterable[Person]) -> S
     """Congratulate a company that graduated."""
     paragraphs = (
         N_("%(company)s has graduated from “%(cohort)s”. Congratulations!"),
-        N_("What you reached is kept, and you can read it whenever you like."),
+        N_("Your results are kept, and you can view them at any time."),
     )
     words = (N_("%(company)s has graduated from “%(cohort)s”"), paragraphs)
     return [about_company(participation, person, words) for person in people]
@@ -104,7 +104,7 @@ def termination_notice(participation: Participation, people: Iterable[Person]) -
     paragraphs = (
         N_("%(company)s’s part in “%(cohort)s” has ended."),
         N_("Why: %(reason)s"),
-        N_("What you reached is kept, and you can read it whenever you like."),
+        N_("Your results are kept, and you can view them at any time."),
     )
     words = (N_("%(company)s’s part in “%(cohort)s” has ended"), paragraphs)
     return [about_company(participation, person, words) for person in people]
@@ -157,8 +157,8 @@ def milestone_reminder(milestone: Milestone, people: Iterable[Person]) -> Sequen
     """Remind of a milestone before its day."""
     paragraphs = (
         N_("“%(title)s” is due on %(due)s."),
-        N_("When you have reached it, hand it in and write in a few words what shows it. When you"
-           " need more time, move the day and say so."),
+        N_("When you have reached it, hand it in and briefly describe the evidence. If you need"
+           " more time, change the due date and tell us."),
     )  # fmt: skip
     subject = N_("“%(title)s” is due on %(due)s")
     return [about_milestone(milestone, person, (subject, paragraphs)) for person in people]
@@ -170,8 +170,8 @@ def new_milestones(milestones: Sequence[Milestone], people: Iterable[Person]) ->
         return [milestone_list(milestones, person) for person in people]
     paragraphs = (
         N_("%(company)s has a new milestone in “%(cohort)s”: “%(title)s”, due on %(due)s."),
-        N_("When you have reached it, hand it in and write in a few words what shows it. When you"
-           " need more time, move the day and say so."),
+        N_("When you have reached it, hand it in and briefly describe the evidence. If you need"
+           " more time, change the due date and tell us."),
     )  # fmt: skip
     subject = N_("A new milestone: “%(title)s”")
     return [about_milestone(milestones[0], person, (subject, paragraphs)) for person in people]
@@ -179,7 +179,7 @@ def new_milestones(milestones: Sequence[Milestone], people: Iterable[Person]) ->
 
 def owner_notice(milestone: Milestone, owner: Person) -> Letter:
     """Tell somebody that they see to a milestone from now on."""
-    text = N_("You see to “%(title)s” for %(company)s now. It is due on %(due)s.")
+    text = N_("You are now responsible for “%(title)s” at %(company)s. It is due on %(due)s.")
     return about_milestone(milestone, owner, (N_("You answer for “%(title)s”"), (text,)))
 
 
@@ -187,8 +187,8 @@ def milestone_list(milestones: Sequence[Milestone], person: Person) -> Letter:
     """Name all milestones that a company got at once in one letter."""
     paragraphs = (
         N_("%(company)s has new milestones in “%(cohort)s”:"),
-        N_("When you have reached one, hand it in and write in a few words what shows it. When you"
-           " need more time, move the day and say so."),
+        N_("When you have reached one, hand it in and briefly describe the evidence. If you need"
+           " more time, change the due date and tell us."),
     )  # fmt: skip
     words = (N_("New milestones for %(company)s"), paragraphs)
     letter = about_company(milestones[0].participation, person, words)

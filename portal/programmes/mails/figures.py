@@ -26,7 +26,7 @@ QUESTION = (
     N_("Thank you for your figures. We have a question: %(question)s"),
     N_("Correct them, or send them again if they are right."),
 )
-NO_FIGURES = N_("%(company)s has not told its figures of %(day)s.")
+NO_FIGURES = N_("%(company)s has not reported its figures for %(day)s.")
 NO_REPLY = N_(
     "%(company)s has not answered our question about its figures of %(day)s: %(question)s"
 )
@@ -42,7 +42,7 @@ def link_path(request: FigureRequest, *, to_colleague: bool = False) -> str:
 def request_letters(request: FigureRequest, people: Iterable[Person]) -> Sequence[Letter]:
     """Ask a company for its figures."""
     subject = N_("%(company)s on %(day)s: a few figures")
-    text = N_("How does %(company)s do? Tell us a few figures, as they were on %(day)s.")
+    text = N_("How is %(company)s doing? Please send us a few figures as of %(day)s.")
     return letters_to(request, people, (subject, (text, effort_sentence(request), BY)))
 
 

@@ -49,8 +49,8 @@ def cancellation_notice(session: MentorSession, people: Iterable[Person]) -> Seq
 def releases(session: MentorSession, people: Iterable[Person]) -> Sequence[Letter]:
     """Take a time that goes on out of the calendars of people who look after it no more."""
     subject = N_("Out of your calendar: %(mentor)s and %(company)s on %(when)s")
-    text = N_("You do not look after this time for %(company)s any more. It is still booked, and"
-              " your calendar strikes it out.")  # fmt: skip
+    text = N_("You are no longer the contact at %(company)s for this session. It is still booked,"
+              " but will show as cancelled in your calendar.")  # fmt: skip
     why = Sentence(N_("You get this because we sent you this time earlier."))
     return [
         replace(
@@ -71,15 +71,15 @@ def confirmation_request(
         subject = N_("Did %(mentor)s and %(company)s not meet on %(when)s?")
         claim = N_("The other side says that you did not meet on %(when)s. Not there: %(absent)s.")
     ask = N_("Open the page and say whether that is right. It takes one press.")
-    differs = N_("You have said something else. Both stand on the page. Change your answer if you"
-                 " agree; otherwise the programme team says what counts.")  # fmt: skip
+    differs = N_("You answered differently. The page shows both answers. Change yours if you"
+                 " agree; otherwise the programme team will decide.")  # fmt: skip
     words = (subject, (claim, differs if session.is_disputed else ask))
     return letters(session, people, words, absent=outcome.absent)
 
 
 def dispute_result(session: MentorSession, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell both sides which outcome counts, and why."""
-    subject = N_("What counts of the time of %(mentor)s and %(company)s on %(when)s")
+    subject = N_("Decision on the session between %(mentor)s and %(company)s on %(when)s")
     took_place = N_("The programme team counts it as held, for %(minutes)s minutes.")
     missed = N_("The programme team counts it as not held. Not there: %(absent)s.")
     words = (missed if session.absent else took_place, N_("Why: %(reason)s"))

@@ -43,7 +43,7 @@ def introduction(mentoring: Mentoring, people: Iterable[Person]) -> Sequence[Let
     )  # fmt: skip
     to_company = (
         N_("%(mentor)s is your mentor"),
-        (N_("%(mentor)s follows %(company)s through “%(cohort)s”."), *goal, agreed,
+        (N_("%(mentor)s will mentor %(company)s during “%(cohort)s”."), *goal, agreed,
          N_("Book a first time on the page, or write to %(address)s.")),
     )  # fmt: skip
     return letters(mentoring, people, to_mentor=to_mentor, to_company=to_company)
@@ -91,8 +91,8 @@ def absence_notice(mentoring: Mentoring, people: Iterable[Person]) -> Sequence[L
 
 def return_notice(mentoring: Mentoring, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell a company that its mentor is back early, or stays after all."""
-    text = N_("The absence of %(mentor)s that we wrote about holds no longer. What was cancelled"
-              " for it has to be booked anew.")  # fmt: skip
+    text = N_("%(mentor)s is no longer marked as away. Any sessions cancelled because of the"
+              " absence need to be rebooked.")  # fmt: skip
     words = (N_("%(mentor)s is there for you again"), (text,))
     return letters(mentoring, people, to_mentor=words, to_company=words)
 

@@ -158,7 +158,9 @@ def history_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
 def unused_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about a company that left early with aid for all of its cohort."""
     values = {"company": row.display_name, "cohort": Bilingual.of(row, "name")}
-    why = N_("It left “%(cohort)s” early. What it did not use is taken back. Nothing is an answer.")
+    why = N_(
+        "The company left “%(cohort)s” early. Enter the unused aid to take back, or 0 if none."
+    )
     return Line(
         title=Sentence(N_("What did %(company)s not use of its aid?"), values),
         why=Sentence(why, values),

@@ -16,14 +16,14 @@ WEEK = timedelta(days=7)
 #: After this, staff do without the answer of one side: it may be gone.
 TIME_TO_ANSWER = timedelta(days=60)
 
-BEGUN = Sentence(N_("This time has begun already. Say what became of it instead."))
+BEGUN = Sentence(N_("This session has already started. Say how it went instead."))
 NOT_YET = Sentence(N_("Say what became of it once it has begun."))
 BOTH_CONFIRMED = Sentence(N_("Both sides have confirmed this already."))
 STAYS = Sentence(
-    N_("This time stays: it was booked beforehand, the company has answered, or milestones came"
-       " of it.")
+    N_("This session cannot be taken back: it was booked in advance, the company has answered, or"
+       " it led to milestones.")
 )  # fmt: skip
-NOT_BOTH = Sentence(N_("Both sides have to say what became of this time first."))
+NOT_BOTH = Sentence(N_("Both sides must first say whether this session took place."))
 
 
 @dataclass(frozen=True, kw_only=True)

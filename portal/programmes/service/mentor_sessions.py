@@ -34,8 +34,8 @@ from portal.programmes.service.locks import require_in_cohort
 from portal.programmes.service.permissions import require
 from portal.programmes.workflow import MENTOR_SESSION
 
-TOO_SHORT = Sentence(N_("Not one time fits between the two. End later, or make them shorter."))
-TOO_MANY = N_("These are %(number)s times, and at most %(most)s are opened at once. Open fewer.")
+TOO_SHORT = Sentence(N_("No session fits between these times. End later, or shorten the sessions."))
+TOO_MANY = N_("That makes %(number)s time slots. You can open at most %(most)s at once.")
 PAST = Sentence(N_("This time has passed. Choose a later one."))
 GONE_BY = Sentence(N_("Only a time that is booked and has not begun can be moved."))
 ALL_TAKEN = Sentence(N_("You have other times then, or are away. Choose another day or hour."))
@@ -43,7 +43,7 @@ GONE = Sentence(N_("This time is not free any more. Choose another."))
 BOOKED = Sentence(N_("You have booked this time already."))
 OWN = Sentence(N_("This is your own time. You cannot book it."))
 NOT_THEIRS = Sentence(N_("Choose a company of yours that takes part."))
-MENTOR_BUSY = Sentence(N_("The mentor has another time then. Choose another."))
+MENTOR_BUSY = Sentence(N_("The mentor has another session then. Choose a different time."))
 COMPANY_BUSY = Sentence(N_("The company has another time with a mentor then. Choose another."))
 AWAY = Sentence(N_("The mentor is away that day. Choose another."))
 TOO_LATE = Sentence(N_("Only times of the last two months can be added."))
