@@ -41,8 +41,8 @@ OFFERED = LetterWords(
     subject=N_("Yes to “%(what)s”, if you take it"),
     paragraphs=(
         N_("%(company)s can have “%(what)s”: %(agreed)s in all. It asked for %(quantity)s."),
-        N_("It costs something or counts as aid, so somebody who may sign for %(company)s takes"
-           " it first."),
+        N_("It costs something or counts as aid, so somebody who may sign for %(company)s must"
+           " accept it first."),
     ),
     button=N_("Look at the offer"),
 )  # fmt: skip
@@ -184,7 +184,9 @@ def welcome_letter(row: InitiativePerson) -> Letter:
     return Letter(
         **mail.to(row.person),
         subject=Sentence(N_("You are in “%(initiative)s”"), values),
-        paragraphs=(Sentence(N_("What companies ask it for stands on your desk."), values),),
+        paragraphs=(
+            Sentence(N_("Companies’ requests to this initiative appear on your desk."), values),
+        ),
         button=(Sentence(N_("See it")), mail.link(f"/initiatives/{row.initiative.slug}")),
         why=Sentence(N_("You get this because somebody added you to it."), values),
     )

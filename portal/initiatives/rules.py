@@ -15,7 +15,7 @@ from portal.models import (
 
 NOT_OFFERED = Sentence(N_("This cannot be asked for at the moment."))
 FOR_MEMBERS = N_("“%(what)s” is for members, and %(company)s is none at the moment.")
-FOR_TIERS = N_("The membership of %(company)s does not bring “%(what)s”.")
+FOR_TIERS = N_("The membership of %(company)s does not include “%(what)s”.")
 NONE_LEFT = Sentence(N_("All that there is of it this year is promised."))
 TOO_MANY = N_("There is not so much of it left this year: only %(left)s.")
 #: For so long after it was noted, what was delivered can be put right.

@@ -71,8 +71,7 @@ LINES = {
     ),
     "certificate": (
         N_("Enter the certificate of the label"),
-        N_("The assessment was passed. The days of the certificate bring the renewal here in"
-           " time."),
+        N_("The assessment was passed. Enter the certificate’s dates to be reminded to renew it."),
         "assessments.certificate",
     ),
     "result": (

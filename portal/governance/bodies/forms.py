@@ -394,7 +394,7 @@ class DeclineForm(BlankForm):
 
     reason = Prose(
         _("What do you tell them?"),
-        description=_("It stands in the letter that they get."),
+        description=_("This goes in the letter they get."),
         validators=[MESSAGE],
     )
 

@@ -84,8 +84,8 @@ def appointment_letter(seat: BodySeat, *, belongs: bool, now: datetime) -> Lette
 def rules_to_accept(seat: BodySeat) -> Letter:
     """Ask somebody who sits in a body to accept the rules on competition."""
     about = values(seat)
-    text = N_("Companies that compete sit together in “%(body)s” now. Read the rules on"
-              " competition, and accept them: until then your seat rests.")  # fmt: skip
+    text = N_("Competing companies now sit together in “%(body)s”. Read and accept the rules on"
+              " competition: until you do, your seat does not count.")  # fmt: skip
     return Letter(
         **mail.to(seat.person),
         subject=Sentence(N_("Please accept the rules on competition for “%(body)s”"), about),

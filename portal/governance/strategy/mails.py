@@ -182,7 +182,7 @@ def handed_over(action: StrategyAction, owner: Person) -> Letter:
         **mail.to(owner),
         subject=Sentence(N_("You answer for “%(title)s”"), values),
         paragraphs=(
-            Sentence(N_("It is an action of our strategy. Tell now and then how far it is: your"
+            Sentence(N_("This is an action in our strategy. Report progress now and then: your"
                         " desk reminds you.")),
         ),
         button=(Sentence(N_("Open the page")), mail.link(f"/strategy/actions/{action.id}")),

@@ -39,7 +39,7 @@ class ItemForm(Form):
     )
     tier_ids = SelectMultipleField(
         _("Which kinds of membership?"),
-        description=_("Only where some kinds of membership bring it."),
+        description=_("Only if you chose “Some kinds of membership”."),
         coerce=as_id,
         widget=ListWidget(prefix_label=False),
         option_widget=CheckboxInput(),
@@ -71,7 +71,7 @@ class ItemForm(Form):
     worth_ore = KronerField(_("What one is worth"))
     benefit_key = SelectField(
         _("Counts as this benefit"),
-        description=_("Where the membership of a company brings it, as far as the benefit goes."),
+        description=_("If the company’s membership includes this benefit, until it is used up."),
     )
     is_open = BooleanField(_("It can be asked for now"), default=True)
 

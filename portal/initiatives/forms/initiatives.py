@@ -78,10 +78,10 @@ class PartnerForm(BlankForm):
     name = Trimmed(
         _("Which organisation?"),
         [InputRequired(_("Write which organisation you mean.")), LINE],
-        description=_("One of ours by its number, or its name exactly as it is listed. Any other"
-                      " stands on the page as you write it."),
+        description=_("For one in the portal, its number or its exact listed name. Any other"
+                      " appears on the page as you write it."),
     )  # fmt: skip
-    role = SelectField(_("What is it there?"), coerce=WordField(PartnerRole),
+    role = SelectField(_("What is its role?"), coerce=WordField(PartnerRole),
                        choices=choices(PartnerRole))  # fmt: skip
 
 
@@ -96,7 +96,7 @@ class ContractForm(BlankForm):
     starts_on = DayField(_("First day"), [InputRequired(_("Choose a day."))])
     ends_on = DayField(
         _("It ends on"), [InputRequired(_("Choose a day."))],
-        description=_("60 days before, it stands on the desk of those who look after it."),
+        description=_("Those who look after the contract see it on their desk 60 days before."),
     )  # fmt: skip
     file = UploadField(
         _("The contract"),
@@ -158,10 +158,10 @@ class RoleForm(Form):
 
     role = SelectField(
         _("What do they do?"), coerce=WordField(InitiativeRole), choices=choices(InitiativeRole),
-        description=_("Everybody answers companies. Who leads it also keeps this page."),
+        description=_("Both roles answer requests. Leaders also manage the initiative’s page."),
     )  # fmt: skip
     title = Trimmed(_("Their title"), [LINE])
-    listed = BooleanField(_("They have agreed to stand on the public page"))
+    listed = BooleanField(_("They have agreed to appear on the public page"))
 
 
 class EditRoleForm(RoleForm):

@@ -21,4 +21,4 @@ class IndicatorUnit(Word):
     NUMBER = "number", N_("How many")
     PERCENT = "percent", N_("Percent")
     YEARS = "years", N_("Years")
-    PRESENT = "present", N_("Exists and is of today")
+    PRESENT = "present", N_("Exists and is up to date")

@@ -82,7 +82,9 @@ class DocumentFields(Form):
     due_on = DayField(
         _("Until when does it hold?"),
         [InputRequired(_("Choose a day."))],
-        description=_("Or by when it has to be here. It comes to their desk a month before."),
+        description=_(
+            "Or when it is due, if still missing. It appears on their desk a month before."
+        ),
     )
 
     def validate_url(self, field: Field) -> None:

@@ -155,7 +155,7 @@ class IndicatorForm(Edited, Form):
     minimum = HundredthsField(
         _("Official minimum"), description=_("Leave it empty while nobody knows it.")
     )
-    at_most = BooleanField(_("This is the most that passes, not the least"))
+    at_most = BooleanField(_("This limit is a maximum, not a minimum"))
     aim = HundredthsField(_("Our own aim"))
     units: ClassVar[Mapping[str, IndicatorUnit]] = {unit.value: unit for unit in IndicatorUnit}
 

@@ -93,7 +93,7 @@ class MembersForm(AttendanceForm):
     looked_for = Trimmed(
         _("Look for another member"),
         [MaxLength(200)],
-        description=_("Who is ticked is saved first. Then you see the members with this name."),
+        description=_("Your ticks are saved first. Then you see the members with this name."),
     )
     member_page: PageOfRows
 

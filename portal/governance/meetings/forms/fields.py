@@ -54,7 +54,7 @@ def audience_field() -> SelectField:
     """Ask who may read a resolution."""
     return SelectField(
         _("Who may read the resolution?"),
-        description=_("Its readers stay, also when another resolution replaces it."),
+        description=_("They can still read it if another resolution replaces it."),
         choices=choices(GovernanceAudience),
         coerce=WordField(GovernanceAudience),
     )

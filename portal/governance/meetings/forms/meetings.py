@@ -83,7 +83,7 @@ class CalledField(Form):
     called = words_field(
         _("How and when was it called?"),
         required=_("Say how and when it was called."),
-        description=_("Such as “By e-mail on 3 May”. It stands in the minutes."),
+        description=_("Such as “By e-mail on 3 May”. This appears in the minutes."),
     )
 
 
@@ -157,7 +157,7 @@ class ItemFields(Form):
     """What an item is about, and what the body is asked for."""
 
     title = title_field(
-        _("Title"), description=_("Everybody who is called reads it, also who steps out.")
+        _("Title"), description=_("Everybody who is called sees this, even those who step out.")
     )
     purpose = RadioField(
         _("What is it on the agenda for?"),

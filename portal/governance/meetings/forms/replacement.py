@@ -25,7 +25,7 @@ class ReplacementMixin:
 class ReplacedForm(Form):
     """Choose what a proposal replaces when its original target was replaced meanwhile."""
 
-    replaces_id = replaces_field(_("What it was to replace holds no more."))
+    replaces_id = replaces_field(_("The resolution it was to replace no longer applies."))
 
     @classmethod
     def about(cls, *subjects: Ballot | WrittenProcedure, **_kwargs: object) -> Self:

@@ -36,7 +36,7 @@ class ProposalForm(ReplacementMixin, BlankForm):
 
     key = NewKey()
     title = title_field(
-        _("Title"), description=_("Everybody who is asked reads it, also who steps out.")
+        _("Title"), description=_("Everybody who is asked sees this, even those who step out.")
     )
     proposal = words_field(
         _("What is the body asked to adopt?"),

@@ -14,8 +14,7 @@ from portal.platform.mail import Letter
 
 WHY = N_("You get this because you have a seat in %(body)s.")
 WHERE, LINK = N_("Where: %(place)s"), N_("Join here: %(link)s")
-IN_CALENDAR = N_("The entry for your calendar comes with this e-mail, and follows when the meeting"
-                 " moves.")  # fmt: skip
+IN_CALENDAR = N_("A calendar entry is attached. You get an update if the meeting is moved.")
 TERM_OVER = N_("Your term is over by then, so you are not called to “%(title)s” any more.")
 NO_SEAT_NOW = N_("“%(title)s” has changed. You have no seat that counts now; if you have one before"
                  " the meeting, you are called anew.")  # fmt: skip
@@ -116,7 +115,9 @@ def release_letters(
 ) -> Sequence[Letter]:
     """Tell deputies who were called that they are not needed any more."""
     subject = N_("You need not stand in: %(body)s on %(when)s")
-    first = N_("You were called to “%(title)s” as a deputy. Nobody is away for whom you stand in.")
+    first = N_(
+        "You were called to “%(title)s” as a deputy. You no longer need to stand in for anybody."
+    )
     return out_of_calendar(letters(meeting, people, subject, first=(first,), last=(OUT,), now=now))
 
 

@@ -65,7 +65,7 @@ def cancellation_letters(
 ) -> Sequence[Letter]:
     """Tell people that a proposal is taken back."""
     subject = N_("Taken back: %(title)s")
-    text = N_("%(body)s does not resolve “%(title)s” in writing any more.")
+    text = N_("The written proposal “%(title)s” to %(body)s has been taken back.")
     why = (N_("Why: %(reason)s"),) if procedure.cancel_reason else ()
     return letters(procedure, people, subject, texts=(text, *why), now=now)
 

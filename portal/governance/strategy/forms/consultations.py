@@ -141,7 +141,7 @@ class QuestionForm(Form):
     )
     options_en = Prose(
         _("What can be chosen, in English"),
-        description=_("One on each line. For a choice alone."),
+        description=_("One per line. Only for multiple choice."),
         validators=[MaxLength(2000)],
     )
     options_nb = Prose(
@@ -153,8 +153,8 @@ class QuestionForm(Form):
     satisfaction = BooleanField(
         _("This is how satisfied members are with the cluster this year"),
         description=_(
-            "For a rating alone, once a year. The consultation’s last day decides the year. The"
-            " label’s indicators read it."
+            "Only for a rating, once a year. The consultation’s last day decides the year. The"
+            " label’s indicators use the result."
         ),
     )
     position = WholeField(

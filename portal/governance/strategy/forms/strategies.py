@@ -276,7 +276,7 @@ class UpdateForm(Form):
     value = Hundredths(_("Now"), render_kw=SIGNED_NUMBER)
     read_on = DayField(
         _("On which day"),
-        description=_("To put a figure right, tell that of the same day once more."),
+        description=_("To correct a figure, enter a new one for the same day."),
         validators=[InputRequired(_("Choose the day."))],
     )
     note = Prose(

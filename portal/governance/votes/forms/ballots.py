@@ -63,7 +63,7 @@ class BallotFields(ReplacementMixin, Form):
     seats = WholeField(
         _("Seats"),
         default=1,
-        description=_("Each member may choose as many candidates."),
+        description=_("Each member may choose up to this many candidates."),
         validators=[
             InputRequired(_("Write a number.")),
             NumberRange(1, 50, message=_("Write a number from 1 to 50.")),

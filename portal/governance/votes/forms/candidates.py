@@ -23,8 +23,8 @@ class CandidateForm(BlankForm):
         _("For which organisation?"),
         optional=True,
         description=_(
-            "Its number or its name as it is listed. Left empty, they stand in person, or go "
-            "on for the organisation that they sit there for."
+            "Its number or its name as it is listed. If left empty, they stand as an individual,"
+            " or for the organisation they already sit for."
         ),
     )
     about_them = Prose(
