@@ -29,6 +29,7 @@ from portal.members.imports.workflow import IMPORT
 from portal.members.memberships.service import applications, memberships
 from portal.members.memberships.service.immediate_changes import grant_requests
 from portal.members.organisations.service import affiliations, organisations
+from portal.members.organisations.service.identity_proposals import follow_first_number
 from portal.models import (
     PORTAL,
     Actor,
@@ -166,6 +167,7 @@ def apply_organisation(
     if plan.number and row.number is None:
         row.number_kind, row.number = number_kind(row.country), plan.number
         db.session.flush()
+        follow_first_number(row)
     if plan.facts or plan.number:
         facts = {name: getattr(row, name) for name in organisations.Facts.__annotations__}
         visibility = {name: getattr(row, name) for name in organisations.Shown.__annotations__}

@@ -16,8 +16,7 @@ from portal.members.memberships.service.memberships import end_membership
 from portal.members.merges import cohorts, reference_rules, roles, voices, votes
 from portal.members.merges.mails import organisations_merged
 from portal.members.organisations.rules.memberships import status
-from portal.members.organisations.service import successions
-from portal.members.organisations.service.identity_proposals import replace
+from portal.members.organisations.service import identity_proposals, successions
 from portal.members.organisations.workflow import INVITATION
 from portal.models import (
     ACTIVE_STATES,
@@ -144,7 +143,7 @@ def absorb(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now
     if ending := membership_ending(survivor, duplicate, now=now):
         membership, day = ending
         end_membership(membership, day, reason=EndReason.MERGED, actor=actor, now=now)
-    replace(duplicate, actor=actor, now=now)
+    identity_proposals.replace(duplicate, actor=actor, now=now)
     successions.cancel_successions(Succession.organisation_id == duplicate.id, actor=actor, now=now)
     unite_partners(survivor, duplicate)
     if reopens_aid_history(survivor, duplicate):
@@ -325,6 +324,8 @@ def move_number(survivor: Organisation, duplicate: Organisation) -> None:
     duplicate.number_kind, duplicate.number = NumberKind.NONE, None
     db.session.flush()  # a number is one organisation's at a time
     survivor.number_kind, survivor.number, survivor.country = kind, number, country
+    identity_proposals.follow_first_number(survivor)
+    identity_proposals.follow_rename(survivor, {"legal_name": duplicate.legal_name})
     survivor.legal_name = duplicate.legal_name
     survivor.legal_form = duplicate.legal_form or survivor.legal_form
     survivor.industry_code = survivor.industry_code or duplicate.industry_code

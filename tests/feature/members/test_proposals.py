@@ -3,8 +3,16 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import AuditEvent, NumberKind, Organisation, OrganisationProposal, ProposalState
+from portal.models import (
+    AuditEvent,
+    MergeRecord,
+    NumberKind,
+    Organisation,
+    OrganisationProposal,
+    ProposalState,
+)
 from tests.feature.members.conftest import FACTS
+from tests.feature.members.import_steps import csv, written
 
 FIRST, SECOND = "974760673", "923609016"
 
@@ -193,6 +201,34 @@ def test_who_renames_a_confirmed_organisation_reads_that_the_name_waits(browser,
     browser.sign_in(boss)
     browser.fill("members.edit_organisation", {"display_name": "New Name"}, slug=firm.slug)
     assert "The new name is shown once" in browser.get("members.preview", slug=firm.slug).text
+
+
+@pytest.mark.parametrize("asked", [{}, {"number_kind": "norwegian", "number": SECOND}])
+def test_a_new_name_keeps_the_number_that_a_list_gave_meanwhile(
+    browser, session, make, work, firm, asks, asked
+):
+    firm.number_kind, firm.number = NumberKind.NONE, None
+    asks(display_name="New Name", **asked)
+    browser.sign_in(make.staff("membership"))
+    written(browser, session, work, csv(["Bedrift", "Orgnr"], ["Old Name", FIRST]))
+    assert firm.number == FIRST
+    browser.send("members.accept_proposal", slug="firm", id=proposals(session)[0].id)
+    assert (firm.display_name, firm.number) == ("New Name", asked.get("number", FIRST))
+
+
+def test_a_new_name_keeps_the_number_that_a_merge_gave_meanwhile(
+    browser, session, make, firm, asks
+):
+    firm.number_kind, firm.number = NumberKind.NONE, None
+    asks(display_name="New Name")
+    lost = make.Organisation(legal_name="Ravn AS", number_kind="norwegian", number=SECOND)
+    browser.sign_in(make.staff("membership"))
+    answers = {"called": firm.slug, "reason": "The same."}
+    browser.fill("members.merge_organisation", answers, slug=lost.slug)
+    browser.sign_in(make.staff("membership"))
+    browser.send("members.approve_merge", id=session.scalar(select(MergeRecord.id)))
+    browser.send("members.accept_proposal", slug="firm", id=proposals(session)[0].id)
+    assert (firm.display_name, firm.number, firm.legal_name) == ("New Name", SECOND, "Ravn AS")
 
 
 def test_a_first_number_is_not_lost_while_not_registered_stays_chosen(browser, make):

@@ -118,6 +118,14 @@ def follow_rename(organisation: Organisation, names: Mapping[str, str]) -> None:
                 setattr(row, key, name)
 
 
+def follow_first_number(organisation: Organisation) -> None:
+    """Put a first number into an open proposal without one: accepted, it would take it away."""
+    row = open_proposal(organisation)
+    if row and row.number is None:
+        row.number_kind, row.number = organisation.number_kind, organisation.number
+        row.country = organisation.country
+
+
 def replace_proposal(
     organisation: Organisation,
     identity: Identity,
