@@ -240,6 +240,7 @@ def apply_role(
         row = change_title(before, title, actor=actor, now=now)
     about = affiliations.affiliation_audit_context(row, actor=actor)
     audit.record(MemberAction.ROLE_CHANGED, row, actor=actor, now=now, about=about)
+    affiliations.ask_for_administrator(before, row, now=now)
 
 
 def change_title(before: Affiliation, title: str, *, actor: Actor, now: datetime) -> Affiliation:

@@ -94,6 +94,20 @@ def test_the_preview_counts_a_member_whose_only_administrator_is_one_no_more(
     assert "nobody who can act for it" in browser.get("members.member_import", id=row.id).text
 
 
+@pytest.mark.parametrize("order", [1, -1])
+@pytest.mark.parametrize(("other", "is_asked"), [("Representant", True), ("Administrator", False)])
+def test_a_list_that_leaves_no_administrator_asks_for_a_successor(
+    browser, session, bring, order, other, is_asked
+):
+    headings = ["Bedrift", "Kontaktperson", "E-post", "Rolle"]
+    kari, ola = ["Fjord", "Kari Ås", "kari@fjord.example"], ["Fjord", "Ola Li", "ola@fjord.example"]
+    bring(headings, [*kari, "Administrator"])
+    row = bring(headings, *([*kari, "Medlem"], [*ola, other])[::order])
+    assert row.tallies["written"] == 2
+    assert bool(browser.get("site.desk").select("main a[href*='/successors/']")) is is_asked
+    assert session.scalars(select(OutgoingMail)).all() == []
+
+
 def test_a_day_of_leaving_needs_no_kind_of_membership(session, bring):
     bring(SPELL, ["Fjord", "gull", "2025-01-01", "2025-12-31", ""])
     bring(SPELL, ["Fjord", "", "2026-01-01", "", "2026-03-31"])

@@ -273,9 +273,14 @@ def change_role(
         about=affiliation_audit_context(new, actor=actor),
     )
     announce_role(new, actor=actor, now=now)
-    if row.role is AffiliationRole.ADMINISTRATOR:
-        successions.require_successor(row, cause=SuccessionCause.LEFT, now=now)
+    ask_for_administrator(row, new, now=now)
     return new
+
+
+def ask_for_administrator(before: Affiliation, after: Affiliation, *, now: datetime) -> None:
+    """Ask for a successor where the last administrator became something else."""
+    if before.role is AffiliationRole.ADMINISTRATOR and after.role is not before.role:
+        successions.require_successor(before, cause=SuccessionCause.LEFT, now=now)
 
 
 def announce_role(row: Affiliation, *, actor: Actor, now: datetime) -> None:
