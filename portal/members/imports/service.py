@@ -224,9 +224,17 @@ def store_verdicts(
         tallies["silent"] = silent
         tallies["unrepresented"] = count_unrepresented(plans)
         row.tallies = dict(+tallies)
+        row.defaults = row.defaults | {"unconfirmed": unconfirmed_names(plans)}
         row.kinds = sorted({plan.begins for plan in plans if plan.begins and plan.steps})
         IMPORT.make("show", row, actor=PORTAL, now=now)
     return True
+
+
+def unconfirmed_names(plans: Sequence[Plan]) -> list[str]:
+    """Name the organisations that staff have not checked, and that get a membership or people."""
+    giving = (plan for plan in plans if plan.periods or any(each.role for each in plan.people))
+    companies = {plan.company for plan in giving if plan.company and not plan.findings}
+    return sorted(each.name for each in companies if not each.is_confirmed)
 
 
 def count_unrepresented(plans: Sequence[Plan]) -> int:

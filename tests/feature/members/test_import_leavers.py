@@ -114,6 +114,20 @@ def test_a_day_of_leaving_needs_no_kind_of_membership(session, bring):
     assert spells(session) == [([2025], date(2026, 4, 1))]
 
 
+@pytest.mark.parametrize("is_confirmed", [True, False])
+def test_the_preview_names_who_registered_itself_and_is_not_confirmed(
+    browser, session, work, make, is_confirmed
+):
+    company = make.Organisation(display_name=FJORD[0], confirmed_at=None)
+    make.colleague(company)
+    if is_confirmed:
+        company.confirmed_at = days(-1)
+    row = checked(browser, session, work, csv(HEADINGS, FJORD), tier="gull", from_on="2026-01-01")
+    page = browser.get("members.member_import", id=row.id).main.text
+    assert "Fjord Robotics becomes a member" in page
+    assert ("Not confirmed yet: Fjord Robotics." in page) is not is_confirmed
+
+
 def test_who_trades_under_their_own_name_acts_for_their_company(session, make, bring):
     company = make.Organisation(display_name="Kari Ås", legal_name="Kari Ås")
     make.colleague(company, name="Kari Ås", last_signed_in_at=days(-1))

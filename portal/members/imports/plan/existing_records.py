@@ -59,6 +59,7 @@ class OrganisationRecord:
     facts: dict[str, Any]
     roles: dict[str, tuple[AffiliationRole, str]] = field(default_factory=dict)
     former: set[str] = field(default_factory=set)
+    is_confirmed: bool = True
     is_member: bool = False
     acting: dict[UUID | str, bool] = field(default_factory=dict)
     endings: set[date] = field(default_factory=set)
@@ -221,7 +222,13 @@ def read_merged_addresses() -> dict[str, str]:
 def read_company(row: Organisation) -> OrganisationRecord:
     """Read an organisation."""
     facts = {name: getattr(row, name) for name in ORGANISATION_FACTS}
-    return OrganisationRecord(id=row.id, country=row.country, number=row.number, facts=facts)
+    return OrganisationRecord(
+        id=row.id,
+        country=row.country,
+        number=row.number,
+        facts=facts,
+        is_confirmed=row.confirmed_at is not None,
+    )
 
 
 def read_person(row: Person, address: str) -> PersonRecord:
