@@ -50,5 +50,5 @@ def test_who_is_asked_to_call_reads_the_question_that_is_open(
         run_jobs()
     calls = select(OutgoingMail.text).where(OutgoingMail.subject.startswith("Call"))
     text = " ".join(session.scalars(calls).one().split())
-    assert "has not told" not in text
+    assert "has not reported" not in text
     assert "has not answered our question about its figures of 2 March 2026: 300, or 3?" in text
