@@ -104,3 +104,13 @@ def test_a_picture_stays_from_version_to_version_until_it_is_taken_away(desk, se
     assert desk.get("news.article", id=article.id).select_one("figure img")["alt"] == "A harbour"
     desk.fill("news.edit_text", {"unpictured": "y"}, id=article.id)
     assert not desk.get("news.article", id=article.id).select("figure img")
+
+
+@pytest.mark.parametrize("endpoint", ["news.make_article", "news.edit_text"])
+def test_enter_in_the_description_keeps_the_picture(desk, session, endpoint):
+    where = {"id": written(desk, session).id} if endpoint == "news.edit_text" else {}
+    first = desk.get(endpoint, **where).select_one("#alternative").find_parent("form").button
+    pressed = {first["name"]: first["value"]} if first.has_attr("name") else {}
+    answers = WORDS | {"picture": photograph(), "alternative": "A harbour"}
+    desk.fill(endpoint, answers | pressed, **where)
+    assert desk.open("GET", desk.response.location).select("img[alt='A harbour']")
