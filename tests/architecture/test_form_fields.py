@@ -81,3 +81,26 @@ def test_spaces_alone_are_no_answer(sample: SamplePortal) -> None:
         if statuses[0] != statuses[1]:
             wrong[f"{row}, {name}"] = statuses
     assert wrong == {}
+
+
+@pytest.mark.parametrize(
+    ("endpoint", "name"),
+    [
+        ("governance.new_ballot", "text_en"),
+        ("governance.new_election", "title_en"),
+        ("governance.add_consultation_question", "label_en"),
+        ("governance.write_review", "text_en"),
+        ("initiatives.make", "name_en"),
+        ("initiatives.add_item", "name_en"),
+        ("programmes.criteria", "text_en"),
+        ("programmes.questions", "title_en"),
+        ("members.identity", "number"),
+    ],
+)
+def test_what_is_needed_is_not_called_optional(
+    sample: SamplePortal, endpoint: str, name: str
+) -> None:
+    row = next(row for row in ROWS if (row.method, row.endpoint) == ("POST", endpoint))
+    page = sample.open("GET", sample.path_of(row), kind=who_may(row)).text
+    assert "(optional)" not in page.split(f'for="{name}">')[1].partition("</label>")[0]
+    assert ("One language is enough" in page) == name.endswith("_en")
