@@ -48,6 +48,21 @@ def test_every_class_of_field_takes_anything_without_failing(
         sample.restore()
 
 
+@pytest.mark.parametrize(
+    ("endpoint", "hint"),
+    [
+        ("programmes.start_requirements", "Needed for “Something else”"),
+        ("programmes.edit_start_requirement", "Needed for “Something else”"),
+        ("programmes.agree_on_score", "Needed with a score."),
+        ("programmes.judge_milestone", "Needed if you ask for more."),
+    ],
+)
+def test_what_is_needed_at_times_says_when(sample: SamplePortal, endpoint: str, hint: str) -> None:
+    row = next(row for row in ROWS if (row.method, row.endpoint) == ("POST", endpoint))
+    page = sample.open("GET", sample.path_of(row), kind=who_may(row)).text
+    assert hint in page
+
+
 def required_fields(sample: SamplePortal, row: Row) -> list[str]:
     """Return the fields of a form that must be answered with a text."""
     form = sample.app.view_functions[row.endpoint].__form__

@@ -53,5 +53,6 @@ class AgreedForm(Form):
     )
     reason = Prose(
         _("Why you agreed on it"),
+        description=_("Needed with a score."),
         validators=[MaxLength(4000)],
     )

@@ -284,7 +284,7 @@ class JudgeForm(ReasonInBothLanguages, BlankForm):
     )
     note = Prose(
         _("What the company reads"),
-        description=_("A word of praise, or what is missing."),
+        description=_("A word of praise, or what is missing. Needed if you ask for more."),
         validators=[SHORT],
     )
 

@@ -35,7 +35,10 @@ class RequirementFields(Form):
     rule = rule_field()
     title_en = Trimmed(
         _("In your words, in English"),
-        description=_("Left empty, it is called as above."),
+        description=_(
+            "Needed for “Something else”; one language is enough. The others are called as above"
+            " if you leave it empty."
+        ),
         validators=[LINE],
     )
     title_nb = Trimmed(_("In your words, in Norwegian"), validators=[LINE])
