@@ -9,6 +9,7 @@ from wtforms.fields.core import UnboundField
 from wtforms.validators import InputRequired
 
 from portal.web.forms.fields import Prose
+from portal.web.unsent_forms import SHOWN_AGAIN
 from tests.architecture.forms import NASTY, fields_of_class, is_explained
 from tests.architecture.matrix import Row
 from tests.architecture.sample_portal import SamplePortal
@@ -80,6 +81,22 @@ def validators_of(field: UnboundField) -> Sequence[object]:
     """Return the validators of a field, wherever among its arguments they stand."""
     lists = [each for each in (*field.args, *field.kwargs.values()) if isinstance(each, list)]
     return [validator for each in lists for validator in each]
+
+
+@pytest.mark.parametrize(
+    ("endpoint", "name"),
+    [
+        ("programmes.write_package", "lines-0-price"),
+        ("programmes.write_package", "lines-0-title_en"),
+        ("programmes.hand_over_report", "comment"),
+    ],
+)
+def test_what_may_stay_empty_is_called_optional(
+    sample: SamplePortal, endpoint: str, name: str
+) -> None:
+    row = next(row for row in ROWS if (row.method, row.endpoint) == ("POST", endpoint))
+    page = sample.post(sample.path_of(row), {SHOWN_AGAIN: ""}, kind=who_may(row)).text
+    assert "(optional)" in page.split(f'for="{name}">')[1].partition("</label>")[0]
 
 
 def test_spaces_alone_are_no_answer(sample: SamplePortal) -> None:
