@@ -1,6 +1,6 @@
 """A company in two cohorts: an hour with a mentor counts in one of them."""
 
-from portal.models import CohortState, ParticipationState
+from portal.models import CohortState, ParticipationState, SessionState
 from tests.factories.base import days
 
 
@@ -28,3 +28,23 @@ def test_the_pool_counts_a_company_once_that_a_mentor_follows_in_both(
     assert browser.get("mentors.index").select_one("[data-label=Companies]").text == "1"
     make.Mentoring(mentor=mentor)
     assert browser.get("mentors.index").select_one("[data-label=Companies]").text == "2"
+
+
+def test_enter_books_no_other_hour_in_place_of_one_that_is_gone(
+    browser, make, company, founder, mentor, place
+):
+    other = make.Cohort(held=1, state=CohortState.RUNNING)
+    make.Participation(cohort=other, organisation=company, state=ParticipationState.ACTIVE)
+    rival = make.Participation(cohort=other, state=ParticipationState.ACTIVE)
+    gone = make.MentorSession(
+        mentor=mentor, is_office_hour=True, participation=rival, state=SessionState.BOOKED
+    )
+    free = make.MentorSession(mentor=mentor, is_office_hour=True, starts_at=days(20))
+    browser.sign_in(founder)
+    typed = {"participation_id": str(place.id), "topic": "Price", "csrf_token": browser.token()}
+    page = browser.send("mentors.book", typed, id=gone.id, expect=422)
+    form = page.select_one("input[type=radio]").find_parent("form")
+    action = form.button.get("formaction", form["action"])  # Enter presses the first button
+    page = browser.open("POST", action, data=typed, expect=422)
+    assert page.select_one("[name=topic]").text.strip() == "Price"
+    assert free.state is SessionState.FREE
