@@ -62,6 +62,7 @@ def init_app() -> None:
         signals.ORGANISATION_RENAMED, company_records.follow_rename, place_owners.follow_rename
     )
     hook_into(signals.REPORT_LISTS_EXPIRED, funder_reports.freeze_disclosure)
+    hook_into(signals.ROLE_CHANGED_QUIETLY, deputies.release_quietly)
     hook_into(
         signals.ROLES_CHANGING,
         mentor_sessions.booked_times_follow,

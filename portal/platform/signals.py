@@ -120,6 +120,8 @@ SEAT_GIVEN: list[SeatReceiver] = []
 AFFILIATION_ENDED: list[AffiliationReceiver] = []
 #: Somebody gets, changes or loses a role in an organisation; sent with `around`.
 ROLES_CHANGING: list[RolesWatcher] = []
+#: Somebody got another role by a list, of which no letter is sent.
+ROLE_CHANGED_QUIETLY: list[AffiliationReceiver] = []
 #: Somebody's account is no more: it was erased, or became a part of another.
 ACCOUNT_ENDED: list[PersonReceiver] = []
 #: An organisation became a part of another, and all that moves there has moved.

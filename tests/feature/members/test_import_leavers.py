@@ -310,3 +310,21 @@ def test_member_since_fills_no_lapsed_years(browser, session, bring, last, since
     row = bring(["Bedrift", "Medlemskap", "Medlem siden"], ["Fjord", "gull", since])
     assert spells(session) == [(years, None)]
     assert ("only a row with a later first day" in shown(browser, row)) is (years == [2015])
+
+
+@pytest.mark.parametrize(("role", "status"), [("Administrator", 302), ("Medlem", 404)])
+def test_a_list_that_demotes_another_members_deputy_releases_them_without_a_letter(
+    browser, another_browser, session, make, bring, role, status
+):
+    kim = make.colleague(make.voting_member(display_name="Fjord"), "representative")
+    make.Affiliation(person=kim, organisation=make.Organisation(), role="administrator")
+    make.MembershipTerms(outside_deputies=True)
+    another_browser.sign_in(make.colleague(make.voting_member(slug="strime")))
+    ballot = make.ballot()
+    vote = {"id": ballot.id, "slug": "strime"}
+    another_browser.fill("governance.name_deputy", {"address": kim.email}, **vote)
+    bring(["Bedrift", "Kontaktperson", "E-post", "Rolle"], ["Fjord", kim.name, kim.email, role])
+    assert not session.scalar(select(OutgoingMail).where(OutgoingMail.person_id != kim.id))
+    browser.sign_in(kim)
+    answer = {"chosen": str(ballot.options[0].id)}
+    browser.send("governance.cast_vote", answer, expect=status, **vote)

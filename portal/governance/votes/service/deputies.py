@@ -98,6 +98,14 @@ def release_with_affiliation(person_id: UUID, organisation_id: UUID, *, now: dat
         db.session.delete(deputy)
 
 
+def release_quietly(person_id: UUID, organisation_id: UUID, *, now: datetime) -> None:
+    """Release a deputy who stood in by a role that a list replaced, and write to nobody."""
+    named = (*queries.finished_deputies_of(person_id), *queries.deputies_of(person_id, now=now))
+    for deputy in named:
+        if not stays_deputy(deputy, left_id=organisation_id, now=now):
+            db.session.delete(deputy)
+
+
 def stays_deputy(deputy: BallotDeputy, *, left_id: UUID, now: datetime) -> bool:
     """Tell whether a deputy is of the organisation, or left another and speaks for a voter."""
     theirs, person_id = deputy.organisation_id, deputy.person_id

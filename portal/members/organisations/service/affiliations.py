@@ -110,6 +110,8 @@ def grant(
             close(before, actor=actor, now=now)
         db.session.add(row)
         db.session.flush()
+    if before and quiet:
+        signals.send(signals.ROLE_CHANGED_QUIETLY, person.id, organisation.id, now=now)
     if before:
         revoke_invitations(row.person_id, row.organisation_id, actor=actor, now=now)
         revoke_unused_invitations(row, actor=actor, now=now)
