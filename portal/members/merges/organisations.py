@@ -323,8 +323,9 @@ def move_number(survivor: Organisation, duplicate: Organisation) -> None:
     kind, number, country = duplicate.number_kind, duplicate.number, duplicate.country
     duplicate.number_kind, duplicate.number = NumberKind.NONE, None
     db.session.flush()  # a number is one organisation's at a time
+    former_country = survivor.country
     survivor.number_kind, survivor.number, survivor.country = kind, number, country
-    identity_proposals.follow_first_number(survivor)
+    identity_proposals.follow_first_number(survivor, former_country=former_country)
     identity_proposals.follow_rename(survivor, {"legal_name": duplicate.legal_name})
     survivor.legal_name = duplicate.legal_name
     survivor.legal_form = duplicate.legal_form or survivor.legal_form

@@ -11,6 +11,7 @@ from portal.models import (
     OrganisationProposal,
     ProposalState,
 )
+from tests.feature.governance.merges import merge_organisations
 from tests.feature.members.conftest import FACTS
 from tests.feature.members.import_steps import csv, written
 
@@ -229,6 +230,22 @@ def test_a_new_name_keeps_the_number_that_a_merge_gave_meanwhile(
     browser.send("members.approve_merge", id=session.scalar(select(MergeRecord.id)))
     browser.send("members.accept_proposal", slug="firm", id=proposals(session)[0].id)
     assert (firm.display_name, firm.number, firm.legal_name) == ("New Name", SECOND, "Ravn AS")
+
+
+@pytest.mark.parametrize("by", ["list", "merge"])
+def test_a_first_number_leaves_a_request_for_another_country_as_it_is(
+    app, browser, session, make, work, firm, asks, by
+):
+    firm.number_kind, firm.number = NumberKind.NONE, None
+    asks(country="SE")
+    browser.sign_in(make.staff("membership"))
+    if by == "list":
+        written(browser, session, work, csv(["Bedrift", "Orgnr"], ["Old Name", FIRST]))
+    else:
+        lost = make.Organisation(number_kind="norwegian", number=FIRST)
+        merge_organisations(app, session, make, firm, lost)
+    browser.send("members.accept_proposal", slug="firm", id=proposals(session)[0].id)
+    assert (firm.country, firm.number) == ("SE", None)
 
 
 def test_a_first_number_is_not_lost_while_not_registered_stays_chosen(browser, make):

@@ -118,10 +118,13 @@ def follow_rename(organisation: Organisation, names: Mapping[str, str]) -> None:
                 setattr(row, key, name)
 
 
-def follow_first_number(organisation: Organisation) -> None:
-    """Put a first number into an open proposal without one: accepted, it would take it away."""
+def follow_first_number(organisation: Organisation, *, former_country: str = "") -> None:
+    """Put a first number into an open proposal without one: accepted, it would take it away.
+
+    One that asks for another country than the number's stays as it is.
+    """
     row = open_proposal(organisation)
-    if row and row.number is None:
+    if row and row.number is None and row.country in {former_country, organisation.country}:
         row.number_kind, row.number = organisation.number_kind, organisation.number
         row.country = organisation.country
 
