@@ -160,6 +160,8 @@ def preview(table: Table, people_below: str | None) -> None:
     for plan in plans:
         if plan.steps or plan.findings:
             say_plan(plan)
+    if names := ", ".join(service.unconfirmed_names(plans)):
+        click.echo(f"Not confirmed yet, so check who administers them first: {names}")
     for actor, numbers in own_rows:
         listed = ", ".join(map(str, numbers))
         click.echo(f"Rows that a colleague of {actor.name} has to import: {listed}")

@@ -38,6 +38,12 @@ def test_a_dry_run_says_what_would_happen_and_writes_nothing(run, session, make)
     assert (count(session, Organisation), count(session, MemberImport)) == (0, 0)
 
 
+def test_a_dry_run_names_organisations_that_are_not_confirmed(run, make):
+    make.colleague(make.Organisation(display_name=FJORD[0], confirmed_at=None))
+    result = run(csv(HEADINGS, FJORD, SKOG), "--dry-run")
+    assert "check who administers them first: Fjord Robotics\n" in result.output
+
+
 def test_the_command_writes_in_somebodys_name_and_twice_changes_nothing(run, session, make):
     make.staff("membership", name="Staff One")
     result = run(csv(HEADINGS, FJORD, SKOG, WRONG))
