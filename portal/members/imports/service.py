@@ -234,7 +234,7 @@ def unconfirmed_names(plans: Sequence[Plan]) -> list[str]:
     """Name the organisations that staff have not checked, and that get a membership or people."""
     giving = (plan for plan in plans if plan.periods or any(each.role for each in plan.people))
     companies = {plan.company for plan in giving if plan.company and not plan.findings}
-    return sorted(each.name for each in companies if not each.is_confirmed)
+    return sorted(each.unconfirmed_name for each in companies if each.unconfirmed_name)
 
 
 def count_unrepresented(plans: Sequence[Plan]) -> int:

@@ -128,6 +128,13 @@ def test_the_preview_names_who_registered_itself_and_is_not_confirmed(
     assert ("Not confirmed yet: Fjord Robotics." in page) is not is_confirmed
 
 
+def test_an_unconfirmed_organisation_is_named_as_staff_find_it_here(browser, session, work, make):
+    number = {"number_kind": "norwegian", "number": "923609016"}
+    make.colleague(make.Organisation(display_name="Fjord", confirmed_at=None, **number))
+    row = checked(browser, session, work, csv(HEADINGS, FJORD))
+    assert "Not confirmed yet: Fjord." in browser.get("members.member_import", id=row.id).main.text
+
+
 def test_who_trades_under_their_own_name_acts_for_their_company(session, make, bring):
     company = make.Organisation(display_name="Kari Ås", legal_name="Kari Ås")
     make.colleague(company, name="Kari Ås", last_signed_in_at=days(-1))

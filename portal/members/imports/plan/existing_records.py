@@ -59,7 +59,7 @@ class OrganisationRecord:
     facts: dict[str, Any]
     roles: dict[str, tuple[AffiliationRole, str]] = field(default_factory=dict)
     former: set[str] = field(default_factory=set)
-    is_confirmed: bool = True
+    unconfirmed_name: str = ""  # as it is here, whatever the list calls it
     is_member: bool = False
     acting: dict[UUID | str, bool] = field(default_factory=dict)
     endings: set[date] = field(default_factory=set)
@@ -227,7 +227,7 @@ def read_company(row: Organisation) -> OrganisationRecord:
         country=row.country,
         number=row.number,
         facts=facts,
-        is_confirmed=row.confirmed_at is not None,
+        unconfirmed_name="" if row.confirmed_at else row.display_name,
     )
 
 
