@@ -291,6 +291,7 @@ def discard(row: MemberImport, *, actor: Actor, now: datetime) -> None:
 def forget_rows(row: MemberImport) -> None:
     """Remove what a list holds of people; that it was imported, and how much of it, stays."""
     db.session.execute(delete(ImportRow).where(ImportRow.import_id == row.id))
+    row.defaults = {key: value for key, value in row.defaults.items() if key != "unconfirmed"}
 
 
 def forget(*, now: datetime) -> None:

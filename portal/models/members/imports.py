@@ -63,6 +63,7 @@ class MemberImport(Row):
     that the register of companies `marked`, the organisations that it was `silent` about, and the
     members for whom nobody could act: `unrepresented`.
     `defaults` also holds `own_rows`: by the id of staff, the rows that a colleague has to import.
+    As long as the rows are kept, it names the `unconfirmed` organisations that they give something.
     `kinds` are the codes of the kinds of membership that begin by it; where one of them takes two,
     the first who confirms is kept, and the second has the list written.
     """

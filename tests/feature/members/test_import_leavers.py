@@ -108,6 +108,14 @@ def test_a_list_that_leaves_no_administrator_asks_for_a_successor(
     assert session.scalars(select(OutgoingMail)).all() == []
 
 
+def test_a_list_that_is_thrown_away_keeps_no_unconfirmed_name(browser, session, work, make):
+    make.colleague(make.Organisation(display_name=FJORD[0], confirmed_at=None))
+    row = checked(browser, session, work, csv(HEADINGS, FJORD))
+    assert row.defaults["unconfirmed"] == [FJORD[0]]
+    browser.send("members.discard_import", id=row.id)
+    assert "unconfirmed" not in row.defaults
+
+
 def test_a_day_of_leaving_needs_no_kind_of_membership(session, bring):
     bring(SPELL, ["Fjord", "gull", "2025-01-01", "2025-12-31", ""])
     bring(SPELL, ["Fjord", "", "2026-01-01", "", "2026-03-31"])
