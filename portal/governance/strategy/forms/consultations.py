@@ -141,7 +141,7 @@ class QuestionForm(Form):
     )
     options_en = Prose(
         _("What can be chosen, in English"),
-        description=_("One per line. Only for multiple choice."),
+        description=_("One per line. Only for “By choosing one of several”."),
         validators=[MaxLength(2000)],
     )
     options_nb = Prose(
