@@ -9,10 +9,12 @@ from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
+from portal.members.audit_actions import MemberAction
 from portal.models import (
     OPEN_JOINING,
     QUEUED_JOINING,
     Actor,
+    AuditEvent,
     JoiningMessage,
     JoiningState,
     Membership,
@@ -61,6 +63,20 @@ def messages(id: UUID) -> Sequence[Row[bool, str, datetime, str]]:
         .order_by(JoiningMessage.at, JoiningMessage.id)
     )
     return db.session.execute(rows).all()
+
+
+def invoice_details(row: MembershipApplication) -> tuple[str, str]:
+    """Return the address and reference for invoices: as sent, or as a lapsed member saved since."""
+    saved_since = exists().where(
+        AuditEvent.subject_type == Membership.__tablename__,
+        AuditEvent.subject_id == Membership.id,
+        AuditEvent.action == MemberAction.INVOICES_CHANGED.value,
+        AuditEvent.at > row.submitted_at,
+    )
+    theirs = select(Membership).filter_by(organisation_id=row.organisation_id)
+    if later := db.session.scalar(theirs.where(saved_since)):
+        return later.billing_email or row.billing_email, later.invoice_reference
+    return row.billing_email, row.invoice_reference
 
 
 def situations(*, actor: Actor, now: datetime) -> Sequence[ResultRow]:

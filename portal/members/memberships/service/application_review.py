@@ -240,10 +240,10 @@ def admit(row: MembershipApplication, from_on: date, *, actor: Actor, now: datet
     membership = start_membership(
         row.organisation, row.tier, from_on=first, to_on=after, actor=actor, now=now
     )
+    email, reference = applications_queries.invoice_details(row)
     step = JOINING.make("approve", row, actor=actor, now=now)
     row.membership, row.deferred_until = membership, None
-    membership.billing_email = row.billing_email
-    membership.invoice_reference = row.invoice_reference
+    membership.billing_email, membership.invoice_reference = email, reference
     row.decided_at, row.decided_by_id = now, actor.id
     confirm_applicant(row.organisation, actor=actor, now=now)
     db.session.flush()

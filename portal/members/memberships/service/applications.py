@@ -294,8 +294,9 @@ def close_fulfilled(
     ):
         return None
     if row.submitted_at:
-        membership.billing_email = row.billing_email or membership.billing_email
-        membership.invoice_reference = row.invoice_reference or membership.invoice_reference
+        email, reference = applications_queries.invoice_details(row)
+        membership.billing_email = email or membership.billing_email
+        membership.invoice_reference = reference or membership.invoice_reference
         confirm_applicant(row.organisation, actor=actor, now=now)
     if row.submitted_at is None or row.tier_id != periods[-1].tier_id:
         close(row, "supersede", MembershipApplicationAction.SUPERSEDED, actor=actor, now=now)

@@ -53,3 +53,31 @@ def test_a_declined_application_is_not_taken_up_beside_a_request(
     browser.fill("members.ask_about_membership", slug=firm.slug)
     page = another_browser.send("members.resume_joining", id=draft.id, expect=409)
     assert "Answer that instead." in page.text
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("way", ["approved", "by hand", "with a new number"])
+@pytest.mark.parametrize("is_later", [True, False])
+def test_invoices_go_where_it_was_said_last(
+    browser, firm, staff, draft, time_machine, way, is_later
+):
+    changed = {"billing_email": "new@nordlys.example", "invoice_reference": "PO 2"}
+    browser.fill("members.edit_joining", {"invoice_reference": "PO 1"}, id=draft.id)
+    if not is_later:
+        browser.fill("members.change_invoices", changed, slug=firm.slug)
+    time_machine.shift(60)
+    browser.fill("members.send_joining", {"accepts": "y"}, id=draft.id)
+    time_machine.shift(60)
+    if is_later:
+        browser.fill("members.change_invoices", changed, slug=firm.slug)
+    if way == "with a new number":
+        time_machine.move_to("2027-04-01T10:00:00+02:00", tick=False)
+    browser.sign_in(staff)
+    if way == "by hand":
+        browser.fill("members.renew", slug=firm.slug)
+    else:
+        browser.fill("members.approve_joining", id=draft.id)
+    member = draft.membership
+    assert len(member.periods) == (1 if way == "with a new number" else 2)
+    expected = tuple(changed.values()) if is_later else ("accounts@example.org", "PO 1")
+    assert (member.billing_email, member.invoice_reference) == expected
