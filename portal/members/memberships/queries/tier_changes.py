@@ -1,4 +1,4 @@
-"""The last change of the kind of a membership, while it can be taken back."""
+"""The last change of the kind of a membership: taken back, or undone by a request."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -7,8 +7,10 @@ from sqlalchemy import select
 
 from portal.extensions import db
 from portal.members.audit_actions import MemberAction
+from portal.members.memberships.rules.periods import period_on
 from portal.members.organisations.rules.memberships import CORRECTED_WITHIN
-from portal.models import AuditEvent, Membership, MembershipPeriod
+from portal.models import AuditEvent, Membership, MembershipPeriod, MembershipTier, TierRequest
+from portal.platform import cluster
 
 ACTIONS = (MemberAction.TIER_OF_MEMBER_CHANGED.value, MemberAction.TIER_CHANGE_TAKEN_BACK.value)
 
@@ -34,3 +36,19 @@ def change_to_take_back(
         str(each.from_on) in former and each.created_at > last.at for each in periods
     )
     return last if changed <= {first, *former} and not entered_anew else None
+
+
+def tier_undone_by(request: TierRequest) -> MembershipTier | None:
+    """Return the kind that a request would replace, if the member did not have it when asking."""
+    periods = request.membership.periods
+    if not periods or periods[-1].tier_id == request.tier_id:
+        return None
+    changed_since = select(AuditEvent.seq).where(
+        AuditEvent.subject_type == Membership.__tablename__,
+        AuditEvent.subject_id == request.membership_id,
+        AuditEvent.action.in_(ACTIONS),
+        AuditEvent.at > request.created_at,
+    )
+    last, running = periods[-1], period_on(periods, cluster.today(now=request.created_at))
+    is_other = running is not None and running.tier_id != last.tier_id
+    return last.tier if is_other or db.session.scalar(changed_since.limit(1)) else None

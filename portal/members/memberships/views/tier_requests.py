@@ -10,6 +10,7 @@ from portal.members.blueprint import bp
 from portal.members.memberships import policy as memberships_policy
 from portal.members.memberships.forms.terms import AgreeForm, RefuseForm
 from portal.members.memberships.queries import tier_requests as tier_requests_queries
+from portal.members.memberships.queries.tier_changes import tier_undone_by
 from portal.members.memberships.rules import periods as periods_rules
 from portal.members.memberships.service import tier_requests as tier_requests_service
 from portal.members.memberships.workflow import TIER_REQUEST
@@ -57,6 +58,7 @@ def show_request(row: TierRequest, form: AgreeForm) -> ResponseReturnValue:
         row=row,
         organisation=row.membership.organisation,
         present=periods_rules.period_on(periods, today),
+        undone=tier_undone_by(row),
         begins_on=tier_requests_service.begins_on(row, periods, now=now),
         waits_for_first=tier_requests_service.waits_for_first(row, now=now),
         is_first_approver=tier_requests_service.is_first_approver(row, actor=actor),

@@ -306,3 +306,36 @@ def test_staff_read_why_they_cannot_agree(browser, make, member, asked, gold):
     browser.fill("members.decline_tier_request", {"reason": "Too many."}, id=wish.id)
     browser.get("members.decline_tier_request", expect=302, id=wish.id)
     assert "Too many." in browser.open("GET", browser.response.location).main.text
+
+
+@pytest.mark.parametrize(
+    ("way", "day"),
+    [("change_tier", "2026-06-10"), ("change_tier", "2026-09-01"), ("renew", "2027-01-01")],
+)
+def test_staff_are_warned_that_a_request_brings_the_old_kind_back(
+    browser, session, make, member, asked, silver, gold, time_machine, way, day
+):
+    row, warning = member(YEAR), "If you agree, “Silver” takes its place."
+    request = asked(row, NEXT, silver)
+    time_machine.shift(60)
+    browser.sign_in(make.staff("membership"))
+    assert warning not in browser.get("members.tier_request", id=request.id).text
+    browser.fill(
+        f"members.{way}", {"tier": str(gold.id), "from_on": day}, slug=row.organisation.slug
+    )
+    page = browser.get("members.tier_request", id=request.id)
+    browser.fill("members.tier_request", id=request.id)
+    assert kinds(session, row)[-1][0] == silver.id
+    assert warning in page.text
+
+
+def test_a_change_before_the_request_is_no_reason_to_warn(
+    browser, make, member, asked, silver, gold, time_machine
+):
+    row, staff = member(YEAR), make.staff("membership")
+    browser.sign_in(staff)
+    browser.fill("members.change_tier", {"tier": str(gold.id)}, slug=row.organisation.slug)
+    time_machine.shift(60)
+    request = asked(row, NEXT, silver)
+    browser.sign_in(staff)
+    assert "takes its place" not in browser.get("members.tier_request", id=request.id).text
