@@ -26,12 +26,15 @@ from portal.members.memberships.service.applications import (
 from portal.members.memberships.service.memberships import start_membership
 from portal.members.memberships.service.status_changes import note_return
 from portal.members.memberships.workflow import JOINING
+from portal.members.organisations.queries.organisations import membership_of
 from portal.members.organisations.service import affiliations
 from portal.models import (
     Actor,
+    EndReason,
     JoiningMessage,
     JoiningState,
     JoiningTerms,
+    Membership,
     MembershipApplication,
     Person,
 )
@@ -195,6 +198,12 @@ def approve(row: MembershipApplication, from_on: date, *, actor: Actor, now: dat
         raise Refused(reason)
     admit(row, from_on, actor=actor, now=now)
     return True
+
+
+def excluded_or_dissolved(row: MembershipApplication, *, actor: Actor) -> Membership | None:
+    """Return the applicant's last membership, if whoever approves has to know how it ended."""
+    last = membership_of(row.organisation_id, actor=actor)
+    return last if last and last.end_reason in (EndReason.EXCLUDED, EndReason.DISSOLVED) else None
 
 
 def why_not_second(row: MembershipApplication, *, actor: Actor) -> Sentence | None:

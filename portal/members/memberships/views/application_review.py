@@ -187,13 +187,7 @@ def resume_joining(row: MembershipApplication, form: Form) -> ResponseReturnValu
 def approve_joining(row: MembershipApplication, form: ApproveForm) -> ResponseReturnValue:
     """Approve an application: the organisation is a member, or a second person has to agree."""
     if not form.accepted:
-        first = application_review.waits_for_first(row, now=request_time())
-        may = JOINING.offers("approve", row, actor=current_actor())
-        begins = form.from_on.data or today(now=request_time())
-        period = first_period(row.tier.year, begins)
-        closed = may and not first and application_review.why_not_second(row, actor=current_actor())
-        context = {"is_first": first, "may": may, "period": period, "closed": closed}
-        return form.page("members/applications/approve.html", row=row, **context)
+        return approval_page(row, form)
     before = row.first_approved_by
     is_member = application_review.approve(
         row, form.from_on.data, actor=current_actor(), now=request_time()
@@ -203,6 +197,18 @@ def approve_joining(row: MembershipApplication, form: ApproveForm) -> ResponseRe
     else:
         flash(first_approval_message(before))
     return redirect_to_application(row)
+
+
+def approval_page(row: MembershipApplication, form: ApproveForm) -> ResponseReturnValue:
+    """Show what approving an application would do."""
+    first = application_review.waits_for_first(row, now=request_time())
+    may = JOINING.offers("approve", row, actor=current_actor())
+    begins = form.from_on.data or today(now=request_time())
+    period = first_period(row.tier.year, begins)
+    closed = may and not first and application_review.why_not_second(row, actor=current_actor())
+    ended = application_review.excluded_or_dissolved(row, actor=current_actor())
+    context = {"is_first": first, "may": may, "period": period, "closed": closed}
+    return form.page("members/applications/approve.html", row=row, ended=ended, **context)
 
 
 def flash_approved(row: MembershipApplication) -> None:

@@ -37,6 +37,25 @@ def test_who_has_asked_to_renew_sends_no_application(browser, firm, draft):
     assert draft.state is JoiningState.DRAFT
 
 
+@pytest.mark.parametrize(
+    ("way", "reason"), [("exclude", "Broke the statutes."), ("end_membership", "dissolved")]
+)
+def test_who_approves_reads_that_the_membership_was_ended_meanwhile(
+    browser, make, firm, staff, draft, way, reason
+):
+    make.MembershipTerms(two_exclude=False)
+    browser.fill("members.send_joining", {"accepts": "y"}, id=draft.id)
+    browser.sign_in(staff)
+    assert "was ended" not in browser.get("members.approve_joining", id=draft.id).text
+    day = "from_on" if way == "exclude" else "ends_on"
+    browser.fill(f"members.{way}", {"reason": reason, day: "2026-05-04"}, slug=firm.slug)
+    browser.sign_in(make.staff("membership"))
+    page = browser.get("members.approve_joining", id=draft.id)
+    browser.fill("members.approve_joining", id=draft.id)
+    assert draft.state is JoiningState.APPROVED
+    assert "Its earlier membership was ended" in page.text
+
+
 def test_a_renewal_that_is_agreed_to_closes_the_draft(browser, session, firm, staff, draft):
     browser.fill("members.ask_about_membership", slug=firm.slug)
     browser.sign_in(staff)
