@@ -322,7 +322,7 @@ def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datet
     """Put somebody who was elected in a seat.
 
     Whoever has one already keeps its deputies and, unless another has taken it over, its role.
-    It is for whom they stood for; if they have left those, for whom they sit now.
+    It is for whom they stood for; if they have left those, for whom they sit now, else in person.
     """
     first, person = language.day_of(now, language.zone()), present(option.person)
     require_present(body)  # locked before its seats, as by whoever ends one
@@ -352,9 +352,11 @@ def role_and_organisation(
     """Return as what and for whom a winner sits, given the seats that they held."""
     role, stood_for = SeatRole.MEMBER, option.organisation
     organisation_id = (stood_for.merged_into_id or stood_for.id) if stood_for else None
+    if organisation_id and has_left(present(option.person_id), organisation_id, now=now):
+        organisation_id = None
     for earlier in filter(takes_room, held):
         role = earlier.role
-        if organisation_id is None or has_left(earlier.person_id, organisation_id, now=now):
+        if organisation_id is None:
             sat_for = earlier.organisation_id
             is_gone = sat_for and has_left(earlier.person_id, sat_for, now=now)
             organisation_id = None if is_gone else sat_for

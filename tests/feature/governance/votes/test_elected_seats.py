@@ -144,3 +144,14 @@ def test_a_winner_does_not_sit_for_a_company_that_they_left(session, make, elect
     elect(body, kari)
     new = session.scalar(select(BodySeat).filter_by(person=kari).order_by(BodySeat.id.desc()))
     assert new.organisation_id is None
+
+
+def test_a_newcomer_who_left_whom_they_stood_for_sits_in_person(
+    browser, session, make, board, elect
+):
+    firm, kari, meeting = make.voting_member(), make.Person(), make.BodyMeeting(body=board)
+    make.Affiliation(person=kari, organisation=firm, starts_at=days(-400), ends_at=days(-2))
+    elect(board, kari, organisation=firm)
+    browser.sign_in(kari)
+    browser.get("governance.meeting", id=meeting.id)
+    assert seats(session)[-1].organisation_id is None
