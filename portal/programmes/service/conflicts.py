@@ -137,6 +137,13 @@ def uphold(conflict: ConflictOfInterest, *, actor: Actor, now: datetime) -> bool
     return had_part
 
 
+def affects_pending_decision(conflict: ConflictOfInterest) -> bool:
+    """Tell whether an unpublished decision may rest on a review by the person, or quote it."""
+    own = queries.reviews_of(conflict.person_id, conflict.application_id)
+    handed_in = any(each.submitted_at for each in own)
+    return handed_in and lock_pending_decision(conflict.application) is not None
+
+
 def revoke_contributions(
     application: Application, person_id: UUID, *, actor: Actor, now: datetime
 ) -> bool:

@@ -96,6 +96,12 @@ def uphold_conflict(conflict: ConflictOfInterest) -> ResponseReturnValue:
     flash(_("They see nothing of this application any more."), "good")
     if had_part:
         flash(_("The decision or the agreed score that they had a part in is taken back."), "wait")
+    if conflicts.affects_pending_decision(conflict):
+        text = _(
+            "A decision on this application is waiting. It may rest on their review or quote it,"
+            " so read it again before it is published."
+        )
+        flash(text, "wait")
     return redirect_to_reviewers(conflict)
 
 

@@ -78,3 +78,16 @@ def test_the_counts_of_reviewers_leave_out_what_a_conflict_took_away(
     page = browser.get("programmes.reviewers", id=read.stage.id)
     for column in ("Given", "Done"):
         assert [cell.text for cell in page.select(f"td[data-label={column}]")] == ["1"] * 3
+
+
+@pytest.mark.parametrize(("prepared", "reviewed"), [(True, True), (True, False), (False, True)])
+def test_staff_hear_of_a_decision_that_may_quote_the_review(
+    browser, make, review, colleague, prepared, reviewed
+):
+    review.feedback = "Their rival does it better."
+    if prepared:
+        words = {"outcome": "unsuccessful", "feedback": "Why: [reviews]"}
+        browser.fill("programmes.prepare_decision", words, id=review.application_id)
+    uphold(browser, make, review.application, review.reviewer.person if reviewed else colleague)
+    page = browser.open("GET", browser.response.location)
+    assert ("It may rest on their review" in page.text) is (prepared and reviewed)
