@@ -82,3 +82,19 @@ def test_a_former_owner_gets_no_form_that_would_be_refused(browser, make, action
     adopt(browser, make, amended)
     browser.sign_in(action.owner)
     browser.get("governance.update_strategy_action", id=action.id, expect=403)
+
+
+@pytest.mark.parametrize("begun_for", ["everybody", "members"])
+def test_a_draft_says_that_it_would_make_the_strategy_public_again(
+    browser, session, make, action, begun_for
+):
+    in_force = action.aim.strategy
+    browser.send("governance.share_strategy", {"audience": begun_for}, id=in_force.id)
+    browser.fill("governance.begin_strategy", {"title_en": "Next"})
+    browser.send("governance.share_strategy", {"audience": "members"}, id=in_force.id)
+    draft = session.scalars(select(Strategy).filter_by(state="draft")).one()
+    endpoints = "governance.strategy_version", "governance.adopt_strategy"
+    warned = {"will be public" in browser.get(each, id=draft.id).text for each in endpoints}
+    adopt(browser, make, draft)
+    assert draft.audience == begun_for
+    assert warned == {begun_for == "everybody"}
