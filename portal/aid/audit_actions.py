@@ -23,7 +23,7 @@ class AidAction(AuditAction):
     LINK_REFUSED = "control_link.refused", N_("Not controlled by another company")
     LINK_END_PROPOSED = (
         "control_link.end_proposed",
-        N_("The register of groups does not tell of control any more"),
+        N_("The register of groups no longer shows control"),
     )
     LINK_ENDED = "control_link.ended", N_("Control by another company ended")
     SCHEME_ADDED = "aid_scheme.added", N_("Legal basis of aid added")

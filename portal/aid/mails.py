@@ -18,7 +18,7 @@ GRANTED = (
        " so tell them of it when they ask."),
 )  # fmt: skip
 TAKEN_BACK = N_("%(sum)s of the aid to %(company)s for “%(purpose)s” was taken back: %(reason)s")
-LEFT = N_("%(left)s of it is left. That is the sum to tell when somebody asks what aid you had.")
+LEFT = N_("%(left)s of it is left. Report that sum when asked what aid you have received.")
 NOTHING_LEFT = N_(
     "Nothing of it is left, so you need not tell of it when somebody asks what aid you had."
 )

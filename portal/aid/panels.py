@@ -24,7 +24,9 @@ ENTRY = AdminEntry(
 )
 NO_RATE = Line(
     title=Sentence(N_("Enter today’s exchange rate")),
-    why=Sentence(N_("The portal knows none of the last seven days. Until then no aid is granted.")),
+    why=Sentence(
+        N_("The portal has no rate from the last seven days. No aid is granted without one.")
+    ),
     endpoint="aid.enter_rate",
 )
 NO_HISTORY = Line(

@@ -285,7 +285,7 @@ def take_back(entry: AidEntry, form: TakeBackForm) -> ResponseReturnValue:
 def list_for_register(entry: AidEntry, form: Form) -> ResponseReturnValue:
     """List aid that was entered later for the public register."""
     ledger.list_for_register(entry, actor=current_actor(), now=request_time())
-    flash(_("It stands on the list for the public register."))
+    flash(_("It is now on the list for the public register."))
     return redirect(url_for(".index"))
 
 
@@ -315,7 +315,7 @@ def note_registered(notice: AidNotice, form: RegisteredForm) -> ResponseReturnVa
 def not_registered(notice: AidNotice, form: Form) -> ResponseReturnValue:
     """Take back that a grant is in the public register."""
     ledger.note_not_registered(notice, actor=current_actor(), now=request_time())
-    flash(_("Noted. It stands on the list for the public register again."))
+    flash(_("Noted. It is back on the list for the public register."))
     return redirect(url_for(".index"))
 
 

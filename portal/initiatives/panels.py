@@ -38,7 +38,7 @@ OF_COMPANY = {
     ),
     HelpState.OFFERED: (
         N_("You can have “%(what)s”"),
-        N_("Somebody who may sign for %(company)s takes it."),
+        N_("Somebody who may sign for %(company)s must accept it."),
     ),
     HelpState.AGREED: (
         N_("You get “%(what)s”"),

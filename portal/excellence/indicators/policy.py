@@ -14,5 +14,5 @@ def manages(actor: Actor, _thing: object) -> bool:
 
 
 def looks_after(actor: Actor, document: EvidenceDocument) -> bool:
-    """The person whom a document is up to, and staff who look after membership."""
+    """The person responsible for the document, and staff who look after membership."""
     return document.owner_id == actor.id or office(actor)

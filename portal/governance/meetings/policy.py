@@ -63,7 +63,7 @@ def prepares(actor: Actor, thing: OfBody) -> bool:
 
 
 def prepares_item(actor: Actor, item: AgendaItem) -> bool:
-    """Those who prepare the meeting, but for items that they stepped out of."""
+    """Those who prepare the meeting, except for items that they stepped out of."""
     return prepares(actor, item.meeting)
 
 
@@ -113,7 +113,7 @@ def portal_or_prepares(actor: Actor, thing: OfBody) -> bool:
 
 
 def sees_to(actor: Actor, follow_up: FollowUp) -> bool:
-    """Who sees to it, and those who lead the body."""
+    """Whoever is responsible for it, and those who lead the body."""
     lasts = actor.may_own_tasks or follow_up.closed_at is None  # who has left can still finish it
     owns = actor.id == follow_up.owner_id and lasts
     return owns or prepares(actor, follow_up.resolution)

@@ -17,7 +17,7 @@ class StrategyAuditAction(AuditAction):
     MISTAKEN = "strategy.mistaken", N_("Recorded by mistake that it was adopted")
     RESTORED = "strategy.restored", N_("In force again")
     SHARED = "strategy.shared", N_("Readers of the strategy changed")
-    UPDATED = "strategy_action.updated", N_("State of an action told")
+    UPDATED = "strategy_action.updated", N_("Progress on an action reported")
     UPDATE_REMOVED = "strategy_action.update_removed", N_("State of an action taken back")
     HANDED_OVER = "strategy_action.handed_over", N_("Somebody else answers for the action")
     REVIEWED = "strategy.reviewed", N_("Review of a year written")

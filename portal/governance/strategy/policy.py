@@ -27,13 +27,13 @@ def writes_strategy(
 
 
 def updates(actor: Actor, action: StrategyAction) -> bool:
-    """Whoever answers for the action, who leads the body that drives it, and membership staff."""
+    """Whoever answers for the action or leads the body that drives it, and membership staff."""
     owns = action.owner_id == actor.id and actor.may_own_tasks
     return owns or actor.leads(action.body_id) or office(actor)
 
 
 def removes_readings(actor: Actor, action: StrategyAction) -> bool:
-    """Membership staff; in the strategy that is in force also who tells how far the action is."""
+    """Membership staff; for the strategy in force, also whoever reports progress on the action."""
     in_force = action.aim.strategy.state is StrategyState.ADOPTED
     return office(actor) or (in_force and updates(actor, action))
 
@@ -44,5 +44,5 @@ def consults(actor: Actor, _part: Consultation | ConsultationQuestion) -> bool:
 
 
 def has_voice(actor: Actor, response: ConsultationResponse) -> bool:
-    """Everybody of the organisation that is asked, and who is asked in person."""
+    """Everybody in the organisation that is asked, and whoever is asked as an individual."""
     return response.person_id == actor.id or actor.belongs_to(response.organisation_id)

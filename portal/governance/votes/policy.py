@@ -34,7 +34,7 @@ def runs_candidate(actor: Actor, option: BallotOption) -> bool:
 
 
 def certifies(actor: Actor, ballot: Ballot) -> bool:
-    """Those who run the vote, but for its candidates."""
+    """Those who run the vote, except its candidates."""
     return runs(actor, ballot) and actor.id not in {each.person_id for each in ballot.options}
 
 

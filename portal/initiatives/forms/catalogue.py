@@ -66,7 +66,7 @@ class ItemForm(Form):
     )
     scheme = SelectField(
         _("Legal basis of the aid"),
-        description=_("What one is worth beyond its price is aid to the company."),
+        description=_("Any value above the price counts as aid to the company."),
     )
     worth_ore = KronerField(_("What one is worth"))
     benefit_key = SelectField(

@@ -128,7 +128,7 @@ class EditContractForm(Edited, Form):
     )
     may_end = BooleanField(
         _("It may end. Nobody has to be reminded of it."),
-        description=_("A later last day takes an earlier tick away."),
+        description=_("If already ticked, a later last day clears this box."),
     )
 
     @classmethod

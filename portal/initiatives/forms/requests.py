@@ -164,7 +164,7 @@ class DeliverForm(Form):
     quantity = WholeField(_("How many did they get?"), [InputRequired(_("Write how many.")), SOME])
     delivered_on = DayField(_("When?"), [InputRequired(_("Choose a day."))])
     was_all = BooleanField(
-        _("That was all, also if it is less than was agreed"),
+        _("That was all, even if it is less than was agreed"),
         description=_("They get no more of it. What is left is given up, and its aid taken back."),
     )
     agreed: int | None = None

@@ -156,7 +156,7 @@ def add_partner(initiative: Initiative, form: PartnerForm) -> ResponseReturnValu
 def end_partner(partner: InitiativePartner) -> ResponseReturnValue:
     """Let a partner leave."""
     service.end_partner(partner, actor=current_actor(), now=request_time())
-    flash(_("They are no partner any more. Their contracts are kept."))
+    flash(_("They are no longer a partner. Their contracts are kept."))
     return back_to(partner.initiative)
 
 

@@ -114,7 +114,7 @@ class GiveMilestoneForm(ChosenCompaniesForm):
     )
     due_on = DayField(
         _("By another day?"),
-        description=_("Left empty, the days that stand above count."),
+        description=_("If left empty, the dates shown above apply."),
         validators=[Optional()],
     )
 

@@ -44,7 +44,7 @@ class EndCohortForm(ReasonInBothLanguages):
     )
     excuse = Prose(
         _("Why do you do without figures?"),
-        description=_("Stands in the timeline of each company whose figures are given up."),
+        description=_("Appears in the timeline of each company excused from reporting."),
         validators=[SHORT],
     )
     ending: ClassVar[CohortEnding]

@@ -42,7 +42,7 @@ class SessionFields(Form):
     )
     text = MarkedText(
         _("More about it"),
-        description=_("Stands in the letter, too. **Bold**, - lists and [links](https://…) work."),
+        description=_("Also appears in the letter. **Bold**, - lists and [links](https://…) work."),
         validators=[MaxLength(4000)],
     )
 

@@ -44,7 +44,7 @@ class AdmitForm(ReasonInBothLanguages, ForOrganisationForm):
     reason = Prose(
         _("Why does it join without an application?"),
         description=_("Both the team and the company read this."),
-        validators=[DataRequired(_("Write in a sentence how it came to the place.")), SHORT],
+        validators=[DataRequired(_("Say in a sentence how the company got its place.")), SHORT],
     )
 
     @classmethod

@@ -340,7 +340,7 @@ class WaiveFiguresForm(BlankForm):
 
     reason = Prose(
         _("Why do you do without figures?"),
-        description=_("Stands in the timeline of each company whose figures are given up."),
+        description=_("Appears in the timeline of each company excused from reporting."),
         validators=[
             DataRequired(_("Say why.")),
             MaxLength(1000),

@@ -70,7 +70,7 @@ class OpenHoursForm(BlankForm):
     minutes = minutes_field(_("Minutes for each company"))
     until = DayField(
         _("Each week until"),
-        description=_("Leave it empty for this day alone."),
+        description=_("Leave it empty for this day only."),
         validators=[Optional()],
     )
     place = place_field()
@@ -106,7 +106,7 @@ class BookForm(BlankForm):
     )
     topic = Prose(
         _("What do you want to talk about?"),
-        description=_("A sentence or two, so that the mentor can think about it before."),
+        description=_("A sentence or two, so that the mentor can prepare."),
         validators=[InputRequired(_("Write what you want to talk about.")), TEXT],
     )
     only_id: UUID | None = None

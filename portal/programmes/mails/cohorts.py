@@ -18,7 +18,7 @@ NEW_START = N_("“%(cohort)s” has a new first day: %(starts)s")
 WAS_TO_BEGIN = N_("“%(cohort)s” was to begin on %(before)s. It runs from %(starts)s to %(ends)s.")
 NEW_END = N_("“%(cohort)s” has a new last day: %(ends)s")
 WAS_TO_END = N_("“%(cohort)s” was to end on %(before)s. It runs from %(starts)s to %(ends)s.")
-SIGN_FIRST = N_("Sign the agreement on its page first: it says what the place brings.")
+SIGN_FIRST = N_("Sign the agreement on its page first: it says what the place includes.")
 TEAM = Sentence(N_("the programme team"))
 OPEN = Sentence(N_("Open the milestone"))
 OPEN_PLACE = Sentence(N_("Open your place in the cohort"))
@@ -47,7 +47,7 @@ def manager_notice(cohort: Cohort, manager: Person) -> Letter:
               "last": cohort.ends_on}  # fmt: skip
     paragraphs = (
         N_("You now run “%(cohort)s”, from %(first)s to %(last)s."),
-        N_("What its companies need stands on your desk, and they write to you."),
+        N_("What its companies need appears on your desk, and they write to you."),
     )
     return Letter(
         **mail.to(manager),

@@ -13,8 +13,7 @@ from portal.programmes.mails.mentors import MENTOR
 
 COMPANY = N_("You get this because %(company)s has booked this time.")
 WHERE, TOPIC = N_("Where: %(place)s"), N_("What about: %(topic)s")
-IN_CALENDAR = N_("The entry for your calendar comes with this e-mail, and follows when the time"
-                 " moves.")  # fmt: skip
+IN_CALENDAR = N_("A calendar entry is attached. You get an update if the session is moved.")
 
 
 def booking_confirmation(session: MentorSession, people: Iterable[Person]) -> Sequence[Letter]:

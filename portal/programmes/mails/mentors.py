@@ -61,7 +61,7 @@ def end_notice(
     )  # fmt: skip
     to_company = (
         N_("%(mentor)s is not your mentor any more"),
-        (N_("%(mentor)s does not follow %(company)s in “%(cohort)s” any more."), *booked,
+        (N_("%(mentor)s no longer mentors %(company)s in “%(cohort)s”."), *booked,
          *describe_remaining_help(mentoring, has_another=has_another),
          N_("Your notes stay on the page.")),
     )  # fmt: skip

@@ -26,8 +26,8 @@ from portal.programmes.service.locks import require_in_cohort
 from portal.programmes.service.permissions import require
 
 NOT_FOR_THEM = Sentence(
-    N_("This mentor cannot follow the company: they belong to it, have a conflict of interest, or"
-       " follow it already.")
+    N_("This person cannot mentor the company: they belong to it, have a conflict of interest,"
+       " or mentor it already.")
 )  # fmt: skip
 ONE_HOUR_FREE = N_(
     "%(mentor)s has one hour free until %(day)s. Agree on that, or tick that you have talked"

@@ -84,7 +84,8 @@ class ScoreForm(Edited, Form):
         form: Self = super().about(score)
         form.most = score.assessment.indicator_set.most_points
         form.own_points.description = gettext(
-            "From 0 to %(most)s. It stays among you: the experts give their own.", most=form.most
+            "From 0 to %(most)s. This is internal: the experts give their own score.",
+            most=form.most,
         )
         if not form.is_submitted():
             form.offer(score)

@@ -76,7 +76,7 @@ class DocumentFields(Form):
     url = Trimmed(
         _("Or its address on the web"),
         [MaxLength(2000)],
-        description=_("For the office alone: experts get files, and no links."),
+        description=_("For the office only: experts get files, not links."),
     )
     owner_id = ColleagueField(_("Who looks after it?"))
     due_on = DayField(

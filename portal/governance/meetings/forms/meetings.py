@@ -149,7 +149,7 @@ class DropForm(BlankForm):
     reason = words_field(
         _("Why?"),
         required=_("Say why."),
-        description=_("Everybody who is called reads it, but for those who stepped out."),
+        description=_("Everybody who is called sees this, except those who stepped out."),
     )
 
 

@@ -61,7 +61,9 @@ def step_out(item: AgendaItem, form: StepOutForm) -> ResponseReturnValue:
         person_id = service.find_representative(item.meeting, address, now=request_time())
     service.step_out(item, person_id, reason=reason, actor=actor, now=request_time())
     if person_id == actor.id:
-        message = _("You stepped out. If that was a mistake, who leads the body lets you back in.")
+        message = _(
+            "You stepped out. If that was a mistake, whoever leads the body can let you back in."
+        )
     else:
         message = _("That is written down. The papers and minutes of this item are closed to them.")
     flash(message, "good")

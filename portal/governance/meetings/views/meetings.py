@@ -159,6 +159,6 @@ def cancel_meeting(meeting: BodyMeeting, form: CancelForm) -> ResponseReturnValu
     if missed:
         flash(_("That is written down. Whoever the portal called is told why."))
     else:
-        flash(_("The meeting is cancelled. Who was called is told."))
+        flash(_("The meeting is cancelled. Everybody who was called is told."))
     warn_of_unreached_invitees(meeting)
     return redirect_to_meeting(meeting)

@@ -61,8 +61,8 @@ class ConsultationForm(TextsForm):
     asks_members = BooleanField(_("Every member is asked"), default=True)
     bodies = SelectMultipleField(
         _("Bodies that are asked"),
-        description=_("Who sits there for an organisation answers with its one voice, others with"
-                      " their own."),
+        description=_("Whoever sits for an organisation shares its one answer. Others answer for"
+                      " themselves."),
         widget=ListWidget(prefix_label=False),
         option_widget=CheckboxInput(),
         coerce=as_optional_id,
@@ -159,7 +159,7 @@ class QuestionForm(Form):
     )
     position = WholeField(
         _("Place in the list"),
-        description=_("1 stands first."),
+        description=_("1 comes first."),
         validators=[
             InputRequired(_("Write a number from 1 to 999.")),
             NumberRange(min=1, max=999, message=_("Write a number from 1 to 999.")),

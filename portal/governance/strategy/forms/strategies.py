@@ -113,7 +113,7 @@ class AimForm(TextsForm):
 
     position = WholeField(
         _("Place in the list"),
-        description=_("1 stands first."),
+        description=_("1 comes first."),
         validators=[
             InputRequired(_("Write a number from 1 to 999.")),
             NumberRange(min=1, max=999, message=_("Write a number from 1 to 999.")),
@@ -241,8 +241,8 @@ class EditActionForm(Edited, ActionForm):
         form.strategy = action.aim.strategy
         if action.first_id:
             form.measure_en.description = _(
-                "The figures of the version before go on here. To count something else, remove the"
-                " action and add a new one."
+                "Figures from the previous version carry over. To measure something else, remove"
+                " the action and add a new one."
             )
         keep_choice(form.owner_id, action.owner_id, action.owner.name)
         if action.body:

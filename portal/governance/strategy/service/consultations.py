@@ -46,7 +46,7 @@ NO_MORE_ASKED = Sentence(
     N_("Somebody has answered already, and whoever you add would read it. Ask them in another"
        " consultation.")
 )  # fmt: skip
-TOLD_ALREADY = Sentence(N_("What became of it is published, and its givers were told."))
+TOLD_ALREADY = Sentence(N_("The outcome is published, and contributors have been told."))
 ASKED_ELSEWHERE = Sentence(
     N_("Another consultation of that year asks already how satisfied members are.")
 )

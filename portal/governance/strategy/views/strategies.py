@@ -191,7 +191,7 @@ def share_strategy(strategy: Strategy) -> ResponseReturnValue:
     """Let everybody read a version that members read, or the other way round."""
     public = request.form.get("audience") == GovernanceAudience.EVERYBODY.value
     service.share(strategy, public=public, actor=current_actor(), now=request_time())
-    flash(_("Everybody can read it now.") if public else _("Members alone read it now."), "good")
+    flash(_("Everybody can read it now.") if public else _("Only members can read it now."), "good")
     return back_to(strategy)
 
 
@@ -205,7 +205,7 @@ def write_review(strategy: Strategy, form: NewReviewForm) -> ResponseReturnValue
     texts = {"text_en": form.text_en.data or "", "text_nb": form.text_nb.data or ""}
     actor, now = current_actor(), request_time()
     service.write_review(strategy, form.year.data, **texts, actor=actor, now=now)
-    flash(_("The review stands below the strategy."), "good")
+    flash(_("The review appears below the strategy."), "good")
     return back_to(strategy)
 
 

@@ -137,7 +137,7 @@ def remove_strategy_reading(action: StrategyAction, form: ReadingDayForm) -> Res
     if form.accepted:
         day = form.read_on.data
         readings.remove_readings(action, day, actor=current_actor(), now=request_time())
-        flash(_("What was told for that day is removed."), "good")
+        flash(_("What was reported for that day is removed."), "good")
     return redirect(url_for(".strategy_action", id=action.id))
 
 

@@ -52,7 +52,7 @@ def answer_thoughts(consultation: Consultation, form: VerdictForm) -> ResponseRe
         return form.page("governance/consultations/answer.html", consultation=consultation)
     thoughts, actor = form.chosen_thoughts(), current_actor()
     service.answer_thoughts(consultation, thoughts, form.verdict(), actor=actor, now=request_time())
-    flash(_("Saved. Their givers are told when you publish what became of it all."), "good")
+    flash(_("Saved. Contributors are told when you publish the outcome."), "good")
     return redirect(url_for(".answer_thoughts", id=consultation.id))
 
 

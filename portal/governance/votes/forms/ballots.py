@@ -72,8 +72,8 @@ class BallotFields(ReplacementMixin, Form):
     record_on = DayField(
         _("Record day"),
         description=_(
-            "Who is a member in good standing on this day may vote. Members who are entered after"
-            " the vote has opened do not."
+            "Whoever is a member in good standing on this day may vote. Members entered after"
+            " the vote has opened may not."
         ),
         validators=[InputRequired(_("Choose a day."))],
     )
@@ -90,8 +90,8 @@ class BallotFields(ReplacementMixin, Form):
         _("Quorum"),
         default=0,
         description=_(
-            "So much of all votes must be cast for the result to count. The quorum of the "
-            "assembly’s meetings does not hold here."
+            "This share of all votes must be cast for the result to count. The quorum for the"
+            " assembly’s meetings does not apply here."
         ),
         validators=[
             InputRequired(_("Write a number.")),

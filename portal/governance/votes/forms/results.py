@@ -42,7 +42,7 @@ class CountsForm(Form):
     used = votes_field(_("Votes cast in all"))
     notes = Prose(
         _("Notes for the protocol"),
-        description=_("Who counted, and what else belongs into it."),
+        description=_("Who counted, and anything else to record."),
         validators=[MaxLength(4000)],
     )
     seen = HiddenField()

@@ -77,7 +77,7 @@ NOT_FOR_CANDIDATES = N_(
     "%(rest)s of the votes cast were for candidates. So none has more than that,"
     " and together they have from %(rest)s to %(most)s."
 )
-DRAW_FIRST = Sentence(N_("Some candidates have as many votes as each other. Draw lots first."))
+DRAW_FIRST = Sentence(N_("Some candidates are tied. Draw lots first."))
 NOBODY_TIED = Sentence(N_("No lots have to be drawn."))
 DRAW_SOME = N_("Choose as many as there are seats left: %(left)s.")
 BY_ANOTHER = Sentence(N_("You certified it already. A second person has to."))

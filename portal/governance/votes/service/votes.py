@@ -38,7 +38,7 @@ IN_MEETING = Sentence(N_("This vote is secret and held in the meeting."))
 NO_RIGHT = Sentence(N_("This organisation has no vote here."))
 CHOOSE = Sentence(N_("Choose what you vote for."))
 NOBODY_ALONE = Sentence(N_("Vote for candidates or for nobody, not for both."))
-TOO_MANY = N_("Choose at most %(seats)s: so many seats there are.")
+TOO_MANY = N_("Choose at most %(seats)s: one for each seat.")
 
 
 def cast(right: VotingRight, option_ids: Collection[UUID], *, actor: Actor, now: datetime) -> bool:
