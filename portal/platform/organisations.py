@@ -49,7 +49,7 @@ def require_unmerged(organisation_id: UUID) -> None:
 def organisations_meant(text: str) -> Sequence[Organisation]:
     """Return the organisations that a number, a name or the address of a page can mean.
 
-    Legal forms tell no names apart. A legal name counts where nobody is listed so.
+    Legal forms tell no names apart. A legal name counts where no confirmed one is listed so.
     """
     typed, key = "".join(text.split()), organisation_key(text)
     norwegian = ON_INVOICES.fullmatch(typed.replace(".", ""))
@@ -58,17 +58,22 @@ def organisations_meant(text: str) -> Sequence[Organisation]:
     if page := PAGE.search(typed):
         listed = [Organisation.slug == page[1]]
     unmerged = select(Organisation).where(Organisation.merged_into_id.is_(None)).limit(NAMESAKES)
-    return (
-        db.session.scalars(unmerged.where(or_(*listed))).all()
-        or db.session.scalars(unmerged.where(Organisation.legal_key == key)).all()
-    )
+    meant = db.session.scalars(unmerged.where(or_(*listed))).all()
+    if page or any(each.confirmed_at for each in meant):
+        return meant
+    return db.session.scalars(unmerged.where(or_(*listed, Organisation.legal_key == key))).all()
 
 
 def find_organisation(text: str) -> Organisation | None:
-    """Find the one organisation that is meant; of several, the one that is listed just so."""
+    """Find the one organisation that is meant; of several, the one that is listed just so.
+
+    Anybody can register any name, so an unconfirmed one is never preferred to another.
+    """
     meant = organisations_meant(text)
     if len(meant) > 1:
         meant = [each for each in meant if name_key(each.display_name) == name_key(text)]
+        if not any(each.confirmed_at for each in meant):
+            return None
     return meant[0] if len(meant) == 1 else None
 
 

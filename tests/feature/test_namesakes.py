@@ -35,6 +35,15 @@ def test_the_company_that_is_meant_is_taken_in(browser, session, make, typed, sl
     assert session.scalars(select(Participation)).one().organisation.slug == slug
 
 
+@pytest.mark.parametrize("typed", ["Høgskolen i Fjordby", "Tonwerk AS", "HRB 12345"])
+def test_an_unconfirmed_namesake_is_not_preferred(browser, make, typed):
+    make.Organisation(display_name=typed, slug="made-up", confirmed_at=None)
+    answers, id = {"organisation": typed, "reason": "So."}, make.Cohort().id
+    page = browser.fill("programmes.admit", answers, id=id, expect=422)
+    assert f"Several organisations are called “{typed}”." in page.text
+    browser.fill("programmes.admit", answers | {"organisation": "/organisations/made-up"}, id=id)
+
+
 def test_a_name_that_several_have_is_not_called_unknown(browser, session, make):
     answers = {"organisation": "Tind", "reason": "So."}
     page = browser.fill("programmes.admit", answers, id=make.Cohort().id, expect=422)
