@@ -25,6 +25,7 @@ from portal.aid.pasted_lines import (
     LONGEST_TEXT,
     MOST,
     TOO_MANY,
+    UNCONFIRMED,
     PastedGrant,
     WrongLine,
     read_lines,
@@ -42,6 +43,7 @@ from portal.platform.auth.who import request_time
 from portal.platform.cluster import aid_years, today
 from portal.platform.exchange_rates import EURO, KRONER, rate_on
 from portal.platform.language import day, localized_text, money, translate_sentence
+from portal.platform.tokens import digest
 from portal.web.forms.fields import DayField, Label, MaxLength, NewKey, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form, SeenFingerprint
 from portal.web.forms.organisations import OrganisationField
@@ -306,6 +308,7 @@ class EarlierListForm(Form):
             SelectChoice(MONTH_FIRST, _("Month first: 03/04/2026 is in March")),
         ],
     )
+    unconfirmed = SeenFingerprint()
     grants: Sequence[PastedGrant] = ()
     unclear: Sequence[WrongLine] = ()
 
@@ -333,6 +336,14 @@ class EarlierListForm(Form):
             ]
         elif not self.grants and not self.unclear:
             raise ValidationError(str(_("There is no grant in these lines. Each has six cells.")))
+
+    def validate_unconfirmed(self, field: SeenFingerprint) -> None:
+        """Name once the companies that staff have not checked: no line leaves the ledger again."""
+        companies = {each.organisation for each in self.grants}
+        names = ", ".join(sorted(each.display_name for each in companies if not each.confirmed_at))
+        field.current = digest(names)
+        if names and field.data != field.current:
+            raise ValidationError(translate_sentence(Sentence(UNCONFIRMED, {"names": names})))
 
     def validate_days(self, _field: Field) -> None:
         """Ask for the date format of the list where no line shows it."""

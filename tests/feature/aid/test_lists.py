@@ -56,6 +56,19 @@ def test_a_list_with_a_title_and_a_sum_is_read_and_pasted_again_when_it_has_grow
     assert "There is no grant in these lines" in page.text
 
 
+def test_a_list_names_unconfirmed_companies_before_it_is_entered(browser, session, make, staff):
+    make.Organisation(display_name="Alfa", confirmed_at=None)
+    make.Organisation(display_name="Beta", confirmed_at=None)
+    answers = {"scheme": "small", "lines": "Alfa;1.3.2025;500;EUR;;Desk"}
+    page = browser.fill("aid.enter_list", answers, expect=422)
+    assert "Not confirmed yet: Alfa." in page.text
+    answers["unconfirmed"] = page.select_one("[name=unconfirmed]")["value"]
+    other = answers | {"lines": "Beta;1.3.2025;500;EUR;;Desk"}
+    assert "Not confirmed yet: Beta." in browser.send("aid.enter_list", other, expect=422).text
+    browser.send("aid.enter_list", answers)
+    assert session.scalars(select(AidEntry)).one().organisation.slug == "alfa"
+
+
 def test_headings_say_which_column_is_which(browser, session, company, staff):
     lines = (
         "Dato;Bedrift;Formål;Støtte fra;Beløp;Valuta;;\n"
