@@ -57,7 +57,9 @@ def registered_groups() -> Iterator[RegisteredGroup]:
         row.number: row
         for row in db.session.scalars(
             select(Organisation).where(
-                Organisation.number.in_(numbers), Organisation.merged_into_id.is_(None)
+                Organisation.country == "NO",
+                Organisation.number.in_(numbers),
+                Organisation.merged_into_id.is_(None),
             )
         )
     }
@@ -88,6 +90,7 @@ def pairs_below_refused_links() -> Iterator[RegisteredGroup]:
         .join(parent, (parent.number == CompanyGroupLink.parent) & parent.merged_into_id.is_(None))
         .join(child, (child.number == CompanyGroupLink.child) & child.merged_into_id.is_(None))
         .where(CompanyGroupLink.ended_on.is_(None), parent.id != child.id)
+        .where(parent.country == "NO", child.country == "NO")
         .where(parent.id.in_(refused) | child.id.in_(refused))
     )
     for link, owner, owned in db.session.execute(query):

@@ -260,6 +260,15 @@ def test_companies_of_one_owner_are_proposed_once(app, session, company, sister)
             assert undertakings.propose_from_registers(now=now) == new
 
 
+def test_an_unconfirmed_foreign_number_displaces_nobody(app, session, make, company, sister):
+    make.Organisation(number_kind="foreign", country="SE", number=sister.number, confirmed_at=None)
+    session.commit()
+    with app.app_context():
+        jobs.propose_links()
+    link = session.scalars(select(ControlLink)).one()
+    assert {link.parent_id, link.child_id} == {company.id, sister.id}
+
+
 def test_a_proposal_names_the_stakes_that_join_its_two_companies_and_no_others(
     app, browser, make, session, company, staff
 ):

@@ -23,6 +23,7 @@ def test_parent_and_daughter_are_proposed_though_their_owner_is_refused(
             parent_name=one.display_name, child_name=other.display_name, basis="100 %",
             asked_at=days(0),
         ))  # fmt: skip
+    make.Organisation(number_kind="foreign", country="SE", number=daughter.number)
     browser.sign_in(make.staff("programmes"))
     for _night in range(3):
         session.commit()
