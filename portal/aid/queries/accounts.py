@@ -308,7 +308,7 @@ def links(organisation: Organisation) -> Sequence[ResultRow]:
         select(
             ControlLink.id, ControlLink.state, ControlLink.valid_from, ControlLink.valid_to,
             ControlLink.basis, Organisation.display_name, Organisation.id.label("other_id"),
-            groups.may_have_ended().label("may_have_ended"),
+            groups.may_have_ended().label("may_have_ended"), Organisation.confirmed_at,
         )
         .join(Organisation, Organisation.id.in_(ends))
         .where(or_(*(end == organisation.id for end in ends)), Organisation.id != organisation.id)
@@ -359,6 +359,8 @@ def links_to_judge() -> Sequence[ResultRow]:
             ControlLink.id, ControlLink.basis, ControlLink.state, Organisation.slug,
             Organisation.display_name.label("child"), Parent.display_name.label("parent"),
             ControlLink.child_id, ControlLink.parent_id,
+            Organisation.confirmed_at.label("child_confirmed_at"),
+            Parent.confirmed_at.label("parent_confirmed_at"),
         )
         .join(Organisation, Organisation.id == ControlLink.child_id)
         .join(Parent, Parent.id == ControlLink.parent_id)

@@ -371,3 +371,16 @@ def test_reading_the_register_of_groups_lets_nobody_be_reminded_twice(app, sessi
     with app.app_context():
         jobs.propose_links()
     assert session.scalars(select(Reminder.subject_id)).all() == [draft.id]
+
+
+@pytest.mark.parametrize("unconfirmed", ["Mor", "Datter", None])
+def test_who_judges_a_link_is_warned_of_an_unconfirmed_company(browser, make, staff, unconfirmed):
+    for name in ("Mor", "Datter"):
+        company = make.Organisation(display_name=name)
+        if name == unconfirmed:
+            company.confirmed_at = None
+    answers = {"parent": "Mor", "valid_from": "2026-01-01", "basis": "Owns it."}
+    browser.fill("aid.add_link", answers, slug="datter")
+    for page in (browser.get("aid.index"), browser.get("aid.account", slug="datter")):
+        for name in ("Mor", "Datter"):
+            assert (f"Nobody has confirmed {name} yet." in page.text) is (name == unconfirmed)
