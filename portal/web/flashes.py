@@ -1,4 +1,4 @@
-"""Messages after a deed that depend on whether its letter had a reader."""
+"""Messages after a deed: whether its letter had a reader, and its organisation is confirmed."""
 
 from collections.abc import Sequence
 from uuid import UUID
@@ -7,7 +7,7 @@ from flask import flash
 from flask_babel import gettext as _
 
 from portal.core.wording import list_names
-from portal.models import Person
+from portal.models import Organisation, Person
 from portal.platform.language import translate_sentence
 from portal.platform.mail import is_unreachable, names_not_reached
 from portal.platform.organisations import people_who_bind
@@ -41,4 +41,15 @@ def warn_of_unreached(names: Sequence[str]) -> None:
     if names:
         listed = translate_sentence(list_names(names))
         text = _("Our letters to %(names)s come back, so tell them yourself.", names=listed)
+        flash(text, "warning")
+
+
+def warn_if_unconfirmed(organisation: Organisation | None) -> None:
+    """Say so if staff have not checked the organisation that somebody named."""
+    if organisation and organisation.confirmed_at is None:
+        text = _(
+            "%(name)s is not confirmed yet. Anybody can register an organisation here, so check"
+            " who administers it.",
+            name=organisation.display_name,
+        )
         flash(text, "warning")

@@ -77,3 +77,26 @@ def test_an_article_can_be_about_the_first_of_two_namesakes(app):
     with app.test_request_context():
         found = find_organisations(["tind", "Nordlys AS"])
         assert [each.slug for each in found] == ["tind", "nordlys-as"]
+
+
+OLA = {"name": "Ola", "email": "ola@alfa.example"}
+DEEDS = {
+    "events.register_for": (
+        lambda make: {"slug": make.ticket(make.Event(), 9).event.slug},
+        {f"people-0-{key}": value for key, value in OLA.items()},
+    ),
+    "governance.appoint": (lambda make: {"slug": make.Body().slug}, OLA),
+    "governance.hand_on_seat": (lambda make: {"id": make.BodySeat().id}, OLA),
+    "programmes.begin_for_others": (lambda make: {"id": make.Application().call.id}, {}),
+}
+
+
+@pytest.mark.parametrize("typed", ["Alfa", "Tonwerk"])
+@pytest.mark.parametrize("endpoint", DEEDS)
+def test_staff_hear_that_they_named_an_unconfirmed_organisation(browser, make, endpoint, typed):
+    make.Organisation(display_name="Alfa", confirmed_at=None)
+    subject, answers = DEEDS[endpoint]
+    browser.sign_in(make.staff("administrator"))
+    browser.fill(endpoint, answers | {"organisation": typed}, **subject(make))
+    page = browser.open("GET", browser.response.location)
+    assert (f"{typed} is not confirmed yet." in page.text) is (typed == "Alfa")

@@ -19,6 +19,7 @@ from portal.events.views.blueprint import bp
 from portal.models import Event, Registration, TicketType
 from portal.platform.language import localized_text
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
+from portal.web.flashes import warn_if_unconfirmed
 
 
 @bp.route("/<slug>/register", methods=["GET", "POST"])
@@ -56,6 +57,7 @@ def register_for(event: Event, form: RegisterForForm) -> ResponseReturnValue:
         ticket_ids = {attendee.ticket_id for attendee in booking.people}
         tickets = [ticket for ticket in event.tickets if ticket.id in ticket_ids]
         warn_if_for_members(event, tickets, form.organisation_id)
+        warn_if_unconfirmed(form.organisation.found)
         return redirect(url_for(".registration", id=registration_id))
     closed = rules.not_held(event, now=request_time())
     return form.page("events/registrations/register_for.html", event=event, closed=closed)

@@ -33,6 +33,7 @@ from portal.programmes.views.messages import conversation_context
 from portal.programmes.workflow import APPLICATION
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.arrivals import ARRIVALS
+from portal.web.flashes import warn_if_unconfirmed
 
 
 @bp.route("/calls/<slug>/apply", methods=["GET", "POST"])
@@ -84,6 +85,7 @@ def begin_for_others(call: Call, form: BeginForOthersForm) -> ResponseReturnValu
         application = application or service.begin(
             call, organisation, actor=current_actor(), now=request_time()
         )
+        warn_if_unconfirmed(organisation)
         return redirect(url_for(".application", id=application.id))
     closed = extension_queries.not_open_to_anybody(call, now=request_time())
     return form.page("programmes/applications/begin_for_others.html", call=call, closed=closed)

@@ -15,7 +15,7 @@ from portal.governance.bodies.service.deputies import continuations
 from portal.models import Body, BodySeat
 from portal.platform.language import translate_sentence
 from portal.web.access import allows, current_actor, request_time
-from portal.web.flashes import flash_people_told
+from portal.web.flashes import flash_people_told, warn_if_unconfirmed
 
 
 @bp.route("/boards/<slug>/appoint", methods=["GET", "POST"])
@@ -27,6 +27,7 @@ def appoint(body: Body, form: AppointForm) -> ResponseReturnValue:
     actor, now = current_actor(), request_time()
     seat = service.appoint(body, form.invitee(), form.terms(), actor=actor, now=now)
     flash_new(seat)
+    warn_if_unconfirmed(form.organisation.found)
     if reason := service.why_inactive(seat, now=now):
         flash(translate_sentence(reason), "wait")
     return redirect(url_for(".body", slug=body.slug))
@@ -47,6 +48,7 @@ def hand_on_seat(seat: BodySeat, form: NextTermForm) -> ResponseReturnValue:
         seat, form.invitee(), form.days(), organisation=organisation, actor=actor, now=now
     )
     flash_new(following, handed_on=True)
+    warn_if_unconfirmed(organisation)
     if reason := service.why_inactive(following, now=now):
         flash(translate_sentence(reason), "wait")
     has_left = seat.person_id == actor.id and following.person.id != actor.id
