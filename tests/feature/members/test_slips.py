@@ -45,6 +45,14 @@ def test_a_merge_into_an_empty_double_says_what_is_lost(browser, make, propose):
         assert warning in text
 
 
+@pytest.mark.parametrize(("kept", "marks"), [({}, 1), ({"confirmed_at": None}, 2)])
+def test_a_merge_marks_each_unconfirmed_organisation(browser, make, propose, kept, marks):
+    lost = make.Organisation(confirmed_at=None)
+    row = propose("members.merge_organisation", make.Organisation(**kept).slug, slug=lost.slug)
+    text = browser.get("members.merge", id=row.id).text
+    assert text.count("organisation not confirmed yet") == marks
+
+
 def test_a_seat_and_a_mentor_since_the_proposal_stand_in_the_preview(browser, make, propose):
     kept, lost = make.Person(), make.Person()
     row = propose("members.merge_person", kept.email, id=lost.id)
