@@ -1,6 +1,6 @@
 """`portal members import`: bring a list of members in, as the pages for it do."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from pathlib import Path
 from uuid import UUID
@@ -160,8 +160,7 @@ def preview(table: Table, people_below: str | None) -> None:
     for plan in plans:
         if plan.steps or plan.findings:
             say_plan(plan)
-    if names := ", ".join(service.unconfirmed_names(plans)):
-        click.echo(f"Not confirmed yet, so check who administers them first: {names}")
+    warn_of_unconfirmed(service.unconfirmed_names(plans))
     for actor, numbers in own_rows:
         listed = ", ".join(map(str, numbers))
         click.echo(f"Rows that a colleague of {actor.name} has to import: {listed}")
@@ -169,6 +168,12 @@ def preview(table: Table, people_below: str | None) -> None:
         count = sum(1 for plan in plans if plan.verdict is verdict)
         click.echo(f"{translate(verdict.label)}: {count}")
     click.echo("Nothing was written.")
+
+
+def warn_of_unconfirmed(names: Sequence[str]) -> None:
+    """Name the organisations that staff have not checked, if there are any."""
+    if names:
+        click.echo(f"Not confirmed yet, so check who administers them: {', '.join(names)}")
 
 
 def say_plan(plan: Plan) -> None:
@@ -243,6 +248,7 @@ def report(id: UUID) -> None:
         for each in queries.refused_rows(row):
             for heading, finding in preview_row(each, row).findings:
                 click.echo(f"Row {each.number}, {wrong(heading, finding)}")
+        warn_of_unconfirmed(row.defaults.get("unconfirmed", ()))
         tallies = row.tallies
         refused = tallies.get("wrong", 0) + tallies.get("refused", 0)
         written, same = tallies.get("written", 0), tallies.get("same", 0)

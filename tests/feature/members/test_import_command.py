@@ -38,10 +38,12 @@ def test_a_dry_run_says_what_would_happen_and_writes_nothing(run, session, make)
     assert (count(session, Organisation), count(session, MemberImport)) == (0, 0)
 
 
-def test_a_dry_run_names_organisations_that_are_not_confirmed(run, make):
+@pytest.mark.parametrize("options", [["--dry-run"], []])
+def test_the_command_names_organisations_that_are_not_confirmed(run, make, options):
+    make.staff("membership")
     make.colleague(make.Organisation(display_name=FJORD[0], confirmed_at=None))
-    result = run(csv(HEADINGS, FJORD, SKOG), "--dry-run")
-    assert "check who administers them first: Fjord Robotics\n" in result.output
+    result = run(csv(HEADINGS, FJORD, SKOG), *options)
+    assert "check who administers them: Fjord Robotics\n" in result.output
 
 
 def test_the_command_writes_in_somebodys_name_and_twice_changes_nothing(run, session, make):
