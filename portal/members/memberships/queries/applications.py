@@ -66,17 +66,24 @@ def messages(id: UUID) -> Sequence[Row[bool, str, datetime, str]]:
 
 
 def invoice_details(row: MembershipApplication) -> tuple[str, str]:
-    """Return the address and reference for invoices: as sent, or as a lapsed member saved since."""
-    saved_since = exists().where(
-        AuditEvent.subject_type == Membership.__tablename__,
-        AuditEvent.subject_id == Membership.id,
-        AuditEvent.action == MemberAction.INVOICES_CHANGED.value,
-        AuditEvent.at > row.submitted_at,
+    """Return the address and reference for invoices: each as sent, unless it was changed since."""
+    saved_since = (
+        select(Membership, AuditEvent.details)
+        .join(AuditEvent, AuditEvent.subject_id == Membership.id)
+        .where(
+            Membership.organisation_id == row.organisation_id,
+            AuditEvent.subject_type == Membership.__tablename__,
+            AuditEvent.action == MemberAction.INVOICES_CHANGED.value,
+            AuditEvent.at > row.submitted_at,
+        )
     )
-    theirs = select(Membership).filter_by(organisation_id=row.organisation_id)
-    if later := db.session.scalar(theirs.where(saved_since)):
-        return later.billing_email or row.billing_email, later.invoice_reference
-    return row.billing_email, row.invoice_reference
+    later = {
+        name: getattr(membership, name)
+        for membership, details in db.session.execute(saved_since.order_by(AuditEvent.seq))
+        for name in details.get("changed", ())
+    }
+    email = later.get("billing_email") or row.billing_email
+    return email, later.get("invoice_reference", row.invoice_reference)
 
 
 def situations(*, actor: Actor, now: datetime) -> Sequence[ResultRow]:

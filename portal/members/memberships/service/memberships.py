@@ -384,9 +384,10 @@ def write_invoices(
     membership: Membership, details: Mapping[str, str], *, actor: Actor, now: datetime
 ) -> None:
     """Write where invoices go, by the names of the columns."""
+    change = {"changed": [name for name in details if details[name] != getattr(membership, name)]}
     for name, value in details.items():
         setattr(membership, name, value)
-    record(MemberAction.INVOICES_CHANGED, membership, actor=actor, now=now)
+    record(MemberAction.INVOICES_CHANGED, membership, details=change, actor=actor, now=now)
 
 
 def archive_suspension(membership: Membership) -> None:

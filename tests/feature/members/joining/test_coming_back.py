@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from portal.models import JoiningState, TierRequest
+from portal.models import JoiningState, Membership, TierRequest
 from tests.support.browser import filled_in
 
 
@@ -100,3 +100,20 @@ def test_invoices_go_where_it_was_said_last(
     assert len(member.periods) == (1 if way == "with a new number" else 2)
     expected = tuple(changed.values()) if is_later else ("accounts@example.org", "PO 1")
     assert (member.billing_email, member.invoice_reference) == expected
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("name", ["billing_email", "invoice_reference"])
+def test_a_later_change_of_one_invoice_detail_leaves_the_other_as_applied(
+    browser, session, firm, staff, draft, time_machine, name
+):
+    session.scalars(select(Membership)).one().billing_email = "old@nordlys.example"
+    sent = {"billing_email": "sent@nordlys.example", "invoice_reference": "PO 1"}
+    browser.fill("members.edit_joining", sent, id=draft.id)
+    browser.fill("members.send_joining", {"accepts": "y"}, id=draft.id)
+    time_machine.shift(60)
+    changed = {name: "kari@nordlys.example"}
+    browser.sign_in(staff)
+    browser.fill("members.change_invoices", changed, slug=firm.slug)
+    browser.fill("members.approve_joining", id=draft.id)
+    assert {each: getattr(draft.membership, each) for each in sent} == sent | changed
