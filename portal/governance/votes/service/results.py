@@ -56,7 +56,7 @@ from portal.platform import audit, cluster, jobs, language
 from portal.platform.approvals import still_counts
 from portal.platform.audit import About
 from portal.platform.language import localized_text
-from portal.platform.organisations import has_left
+from portal.platform.organisations import ended_in_merge, has_left
 from portal.web.paragraphs import plain_text
 
 NOT_SECRET = Sentence(N_("The portal counts this vote itself."))
@@ -352,7 +352,12 @@ def role_and_organisation(
     """Return as what and for whom a winner sits, given the seats that they held."""
     role, stood_for = SeatRole.MEMBER, option.organisation
     organisation_id = (stood_for.merged_into_id or stood_for.id) if stood_for else None
-    if organisation_id and has_left(present(option.person_id), organisation_id, now=now):
+    person_id = present(option.person_id)
+    if (
+        organisation_id
+        and has_left(person_id, organisation_id, now=now)
+        and (any(map(takes_room, held)) or not ended_in_merge(person_id, organisation_id))
+    ):
         organisation_id = None
     for earlier in filter(takes_room, held):
         role = earlier.role

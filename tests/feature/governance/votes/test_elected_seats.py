@@ -6,6 +6,7 @@ from sqlalchemy import select
 from portal.models import BallotState, BodyJoining, BodySeat, OutgoingMail, RequestState, SeatRole
 from tests.factories.base import days
 from tests.feature.governance.bodies.conftest import GROUP, seats
+from tests.feature.governance.merges import merge_organisations
 from tests.feature.governance.votes.test_counting import certify
 
 
@@ -155,3 +156,13 @@ def test_a_newcomer_who_left_whom_they_stood_for_sits_in_person(
     browser.sign_in(kari)
     browser.get("governance.meeting", id=meeting.id)
     assert seats(session)[-1].organisation_id is None
+
+
+def test_a_winner_whose_company_was_merged_sits_for_the_one_that_is_kept(
+    app, session, make, board, elect
+):
+    kept, firm = make.voting_member(), make.Organisation()
+    kari = make.colleague(firm)
+    merge_organisations(app, session, make, kept, firm)
+    elect(board, kari, organisation=firm)
+    assert seats(session)[-1].organisation_id == kept.id
