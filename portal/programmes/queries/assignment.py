@@ -24,6 +24,7 @@ from portal.models import (
     EmailAddress,
     Mentor,
     Mentoring,
+    Organisation,
     OrganisationDomain,
     Participation,
     Person,
@@ -280,17 +281,21 @@ def unknown_ties(stage: CallStage) -> Mapping[UUID, Sequence[str]]:
 def alike_ties(stage: CallStage, tie_names: Mapping[UUID, Sequence[str]]) -> Sequence[DetectedTie]:
     """Return the applicants that are called much like what a reader named, for staff to judge.
 
-    It may be written in another way, or before the company was here.
+    It may be written in another way, before the company was here, or as a name that several have.
     """
     if not tie_names:
         return []
     statement = pairs(stage, ConflictKind.OTHER.value).where(Reviewer.id.in_(tie_names))
+    legal_key = select(Organisation.legal_key).where(Organisation.id == Application.organisation_id)
     return [
         DetectedTie(application_id, reviewer_id, person_id, ConflictKind.OTHER)
-        for application_id, reviewer_id, person_id, _kind, applicant in db.session.execute(
-            statement.add_columns(Application.applicant_name)
+        for application_id, reviewer_id, person_id, _kind, applicant, legal in db.session.execute(
+            statement.add_columns(Application.applicant_name, legal_key.scalar_subquery())
         )
-        if any(is_alike(name, applicant) for name in tie_names[reviewer_id])
+        if any(
+            is_alike(name, applicant) or organisation_key(name) == legal
+            for name in tie_names[reviewer_id]
+        )
     ]
 
 

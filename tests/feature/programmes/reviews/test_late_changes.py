@@ -246,3 +246,13 @@ def test_who_approves_is_told_of_the_reviews_of_this_stage_alone(
     decision = turn_down(browser, session, team, case.application)
     browser.sign_in(colleague)
     assert "0 of 2 reviews" in browser.get("programmes.approve_decision", id=decision.id).text
+
+
+def test_a_tie_by_legal_name_is_found_beside_an_unconfirmed_namesake(browser, session, make, case):
+    case.application.organisation.legal_name = "Nordhav Drift AS"
+    make.Organisation(display_name="Nordhav Drift", confirmed_at=None)
+    browser.sign_in(case.review.reviewer.person)
+    ties = {"ties": "Nordhav Drift AS", "confidential": "y"}
+    browser.fill("programmes.accept_reviewing", ties, id=case.review.reviewer_id)
+    browser.get("programmes.review", expect=302, id=case.review.id)
+    assert session.scalars(select(ConflictOfInterest)).one().state == "open"
