@@ -100,3 +100,12 @@ def test_staff_hear_that_they_named_an_unconfirmed_organisation(browser, make, e
     browser.fill(endpoint, answers | {"organisation": typed}, **subject(make))
     page = browser.open("GET", browser.response.location)
     assert (f"{typed} is not confirmed yet." in page.text) is (typed == "Alfa")
+
+
+def test_a_merge_of_two_unconfirmed_namesakes_says_how_to_choose(browser, make):
+    make.Organisation(display_name="Alfa", slug="alfa", confirmed_at=None)
+    make.Organisation(display_name="Alfa AS", slug="alfa-as", confirmed_at=None)
+    browser.sign_in(make.staff("membership"))
+    answers = {"called": "Alfa AS", "reason": "Twice."}
+    page = browser.fill("members.merge_organisation", answers, slug="alfa", expect=422)
+    assert "Several organisations are called “Alfa AS”." in page.text

@@ -17,6 +17,8 @@ from portal.members.merges import queries
 from portal.models import Organisation, Person
 from portal.models.members.merges import have_own_numbers
 from portal.platform.auth.who import current_actor
+from portal.platform.language import translate_sentence
+from portal.platform.organisations import why_ambiguous
 from portal.web.forms.form import BlankForm, Form
 
 
@@ -88,6 +90,13 @@ class MergeOrganisationForm(MergeForm):
         )
         form.duplicate = organisation
         return form
+
+    def validate_called(self, field: Field) -> None:
+        """Say how to choose where the name is that of several."""
+        is_unknown = field.data and not self.other.data and self.survivor() is None
+        if is_unknown and (several := why_ambiguous(field.data)):
+            raise StopValidation(translate_sentence(several))
+        super().validate_called(field)
 
     def validate_took_over(self, field: Field) -> None:
         """Require the box where two registered companies would become one."""
