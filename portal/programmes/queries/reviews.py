@@ -115,12 +115,15 @@ def progress(
 
     What the `actor` may not see is left out: the numbers would tell who reads it.
     """
-    reviews = Review.visible_to(actor) if actor else select(Review).join(Review.application)
     statement = (
-        reviews.with_only_columns(Review.reviewer_id, Review.state, func.count())
+        select(Review.reviewer_id, Review.state, func.count())
+        .join(Review.application)
         .where(Review.stage_id == stage.id, or_(Review.state != ReviewState.ASSIGNED, is_owed()))
         .group_by(Review.reviewer_id, Review.state)
     )
+    if actor:
+        visible = Review.visible_to(actor).where(Review.stage_id == stage.id)
+        statement = statement.where(Review.id.in_(visible.with_only_columns(Review.id)))
     return {(id, state): number for id, state, number in db.session.execute(statement)}
 
 
