@@ -4,12 +4,12 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import Select, and_, func, select
+from sqlalchemy import Select, and_, select
 
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import Person, Reminder, Resolution
-from portal.models.members.people import is_asked, is_notified
+from portal.models.members.people import UNINVITED, is_asked, is_notified
 from portal.platform import mail
 from portal.platform.auth.roles import represents_member
 from portal.platform.mail import Letter
@@ -24,10 +24,11 @@ def recipients_among(person_ids: Collection[UUID]) -> Sequence[Person]:
     return db.session.scalars(query.order_by(Person.id)).all()
 
 
-def count_uninvited(*, now: datetime) -> int:
-    """Count who represents a member and gets no letter of votes or consultations until invited."""
-    people = select(func.count(Person.id)).where(*is_notified(), ~and_(*is_asked()))
-    return db.session.scalars(people.where(represents_member(Person.id, now=now))).one()
+def any_uninvited(*, now: datetime) -> bool:
+    """Tell whether somebody represents a member and gets no letter of votes until invited."""
+    people = select(Person.id).where(UNINVITED, *is_notified(), ~and_(*is_asked()))
+    first = people.where(represents_member(Person.id, now=now)).limit(1)
+    return db.session.scalar(first) is not None
 
 
 def would_replace(earlier: Resolution | None, *, reads: bool) -> Sequence[Sentence]:

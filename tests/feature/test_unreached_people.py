@@ -207,7 +207,7 @@ def test_who_answers_an_expert_reads_whether_it_is_sent(office, make, ola, bounc
 
 
 @pytest.mark.parametrize("page", ["ballot", "consultation"])
-def test_the_office_reads_before_it_asks_members_how_many_are_not_invited(office, make, page):
+def test_the_office_reads_before_it_asks_members_that_some_are_not_invited(office, make, page):
     member = make.voting_member()
     make.colleague(member, "representative", verified_at=None, invited_at=days(-1))
     make.colleague(member, "member", verified_at=None)
@@ -215,7 +215,7 @@ def test_the_office_reads_before_it_asks_members_how_many_are_not_invited(office
     draft = make.ballot("draft") if page == "ballot" else make.Consultation(state="draft")
     assert "not invited" not in office.get(f"governance.{page}", id=draft.id).text
     make.colleague(member, "representative", verified_at=None)
-    assert "not invited to the portal yet: 1." in office.get(f"governance.{page}", id=draft.id).text
+    assert "not invited to the portal yet." in office.get(f"governance.{page}", id=draft.id).text
 
 
 def test_who_cancels_a_call_reads_which_applicants_are_not_told(office, make, bounce):

@@ -5,7 +5,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.governance.blueprint import bp
-from portal.governance.letters import count_uninvited
+from portal.governance.letters import any_uninvited
 from portal.governance.strategy import policy, rules
 from portal.governance.strategy.forms.consultations import (
     EditConsultationForm,
@@ -68,7 +68,7 @@ def consultation(consultation: Consultation) -> ResponseReturnValue:
         charts=charts(consultation, queries.tallies(consultation)) if over else (),
         strategies=queries.strategies_from(consultation, actor=actor) if over else (),
         writes=writes, moves=moves,
-        uninvited=count_uninvited(now=request_time()) if will_write else 0,
+        uninvited=will_write and any_uninvited(now=request_time()),
         waits=answers and queries.unanswered_thought(consultation),
         obstacle="publish" in moves and rules.is_incomplete(consultation, now=request_time()),
     )  # fmt: skip

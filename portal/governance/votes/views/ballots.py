@@ -6,7 +6,7 @@ from flask_babel import gettext as _
 
 from portal.governance.blueprint import bp
 from portal.governance.bodies.service.seats import why_not_there
-from portal.governance.letters import count_uninvited
+from portal.governance.letters import any_uninvited
 from portal.governance.votes import policy
 from portal.governance.votes.forms.ballots import (
     CancelForm,
@@ -75,7 +75,7 @@ def ballot(ballot: Ballot) -> ResponseReturnValue:
     """Show a vote: what it is about, how far it is, and what came of it."""
     page = ballot_page(ballot, request.args.get("mark"), actor=current_actor(), now=request_time())
     will_write = "schedule" in page.moves and not ballot.secret
-    uninvited = count_uninvited(now=request_time()) if will_write else 0
+    uninvited = will_write and any_uninvited(now=request_time())
     return render_template(
         "governance/votes/ballot.html", ballot=ballot, page=page, uninvited=uninvited
     )
