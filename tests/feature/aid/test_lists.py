@@ -382,5 +382,6 @@ def test_who_judges_a_link_is_warned_of_an_unconfirmed_company(browser, make, st
     answers = {"parent": "Mor", "valid_from": "2026-01-01", "basis": "Owns it."}
     browser.fill("aid.add_link", answers, slug="datter")
     for page in (browser.get("aid.index"), browser.get("aid.account", slug="datter")):
+        assert "Confirm the link" in page.text
         for name in ("Mor", "Datter"):
             assert (f"Nobody has confirmed {name} yet." in page.text) is (name == unconfirmed)
