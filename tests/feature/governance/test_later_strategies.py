@@ -95,6 +95,7 @@ def test_a_draft_says_that_it_would_make_the_strategy_public_again(
     draft = session.scalars(select(Strategy).filter_by(state="draft")).one()
     endpoints = "governance.strategy_version", "governance.adopt_strategy"
     warned = {"will be public" in browser.get(each, id=draft.id).text for each in endpoints}
+    assert warned == {"once you let it be read" in browser.get(endpoints[0], id=draft.id).text}
     adopt(browser, make, draft)
     assert draft.audience == begun_for
     assert warned == {begun_for == "everybody"}
