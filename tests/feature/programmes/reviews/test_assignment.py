@@ -79,6 +79,7 @@ def test_the_plan_does_not_tell_staff_who_reads_their_own(
         browser.sign_in(person)
         text = browser.get("programmes.share_out", id=read.stage.id).main.text
         assert {each.person.name in text for each in read.reviewers} == {is_told}
+    assert "counts reviews, not applications" in text
     share_out(browser, read.stage)
     assert session.scalar(select(func.count(Review.id))) == 2
 
