@@ -54,6 +54,7 @@ def test_who_approves_reads_that_the_membership_was_ended_meanwhile(
     browser.fill("members.approve_joining", id=draft.id)
     assert draft.state is JoiningState.APPROVED
     assert "Its earlier membership was ended" in page.text
+    assert "was ended" in page.select_one(".banner--bad").text
 
 
 def test_a_renewal_that_is_agreed_to_closes_the_draft(browser, session, firm, staff, draft):
