@@ -33,7 +33,7 @@ def test_a_worker_that_stopped_is_told_until_it_is_back(browser, make, at, beat)
     assert browser.get("site.desk").select_one("main .rows a").text == STOPPED
     failed = browser.get("site.failed_jobs").main.text
     assert "has to start “portal worker”" in failed
-    assert "All e-mail and other work went through" not in failed
+    assert "No failed work is waiting" not in failed
     beat()
     assert STOPPED not in browser.get("site.desk").main.text
     assert STOPPED not in browser.get("site.failed_jobs").main.text

@@ -35,7 +35,7 @@ def test_the_worker_asks_once_when_the_day_comes(session, figure_request, run_jo
     assert mails(session) == [(founder.email, "Nordlys Graphics on 2 March 2026: a few figures")]
     told_nothing_yet = session.scalar(select(OutgoingMail.text))
     assert "it takes two minutes" in told_nothing_yet
-    assert "If nothing has changed" not in told_nothing_yet
+    assert "If all is as last time" not in told_nothing_yet
 
 
 @pytest.mark.both_databases
