@@ -211,3 +211,13 @@ def test_who_joined_the_applicant_reads_no_scores_while_it_is_assessed(browser, 
     review.application.stage = make.CallStage(call=read.stage.call, position=2)
     page = browser.get("programmes.review", id=review.id)
     assert "What others gave" not in page.text
+
+
+def test_the_norwegian_error_on_ties_names_a_choice_that_is_offered(browser, make, case):
+    reader = case.review.reviewer.person
+    make.Affiliation(person=reader, organisation=case.application.organisation)
+    browser.sign_in(reader)
+    browser.language = "nb"
+    page = browser.fill("programmes.ties", {}, expect=422, id=case.review.id).main.text
+    assert "Ingen: Jeg kan vurdere" in page
+    assert "«Ingen» går fint" in page
