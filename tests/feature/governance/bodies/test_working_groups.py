@@ -194,3 +194,13 @@ def test_a_chair_who_mistypes_is_offered_no_hidden_organisation(browser, make, m
         told = page.select_one("#organisation-error").text
         assert "Ravn Film" in told
         assert ("Ravn Stealth" in told) is reads
+
+
+def test_a_withdrawn_request_leaves_the_desk_of_the_chair(browser, make, member):
+    group = make.Body(slug="captions", joining=BodyJoining.REQUEST, **GROUP)
+    chair = make.BodySeat(body=group, role=SeatRole.CHAIR).person
+    browser.sign_in(member)
+    browser.fill("governance.join_body", {}, slug="captions")
+    browser.press("governance.body", "Take it back", slug="captions")
+    browser.sign_in(chair)
+    assert "Kari Nes would like a seat" not in browser.get("site.desk").text
