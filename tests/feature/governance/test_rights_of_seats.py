@@ -48,3 +48,13 @@ def test_a_seat_in_the_board_asks_for_a_second_factor(session, make, app):
     seat = make.BodySeat()
     session.commit()
     assert actor_at(seat.person, now=days(0)).factor_by
+
+
+@pytest.mark.parametrize(("kind", "reads"), [("board", False), ("working_group", True)])
+def test_an_overdue_second_factor_closes_a_board_but_no_group(session, make, kind, reads):
+    session.scalars(select(Cluster)).one().factors_from = days(-1)
+    closed = make.Body(kind=kind, audience=GovernanceAudience.BODY)
+    seat = make.BodySeat(body=closed, ends_at=days(400))
+    session.commit()
+    assert sees(seat.person, closed, now=days(0))
+    assert sees(seat.person, closed, now=days(100)) is reads
