@@ -32,3 +32,13 @@ def test_an_answer_is_late_only_after_its_day(browser, make, item):
     request.due_on = date(2026, 4, 29)
     page = browser.get("initiatives.help_request", id=request.id)
     assert "An answer was promised by 29 April 2026." in page.text
+
+
+def test_the_day_follows_the_working_days_of_the_offer(
+    browser, make, session, member, item, expert
+):
+    browser.sign_in(expert.person)
+    browser.fill("initiatives.edit_item", {"answer_days": "10"}, id=item.id)
+    ask(browser, make, member, item)
+    page = browser.get("initiatives.help_request", id=only(session).id)
+    assert "You get an answer by 18 May 2026." in page.text  # 1 and 14 May are holidays

@@ -78,3 +78,15 @@ def test_an_offer_for_some_kinds_of_membership_names_one(browser, member, item, 
     browser.sign_in(expert.person)
     page = browser.fill("initiatives.edit_item", {"audience": "tiers"}, id=item.id, expect=422)
     assert "Choose at least one." in page.select_one("#tier_ids-error").text
+
+
+def test_only_the_ticked_kinds_of_membership_may_ask(browser, make, session, member, item, expert):
+    company, own_tier = member
+    wish = WISH | {"organisation_id": str(company.id)}
+    for tier, status in ((make.MembershipTier(), 409), (own_tier, 302)):
+        browser.sign_in(expert.person)
+        terms = {"audience": "tiers", "tier_ids": [str(tier.id)]}
+        browser.fill("initiatives.edit_item", terms, id=item.id)
+        browser.sign_in(make.colleague(company, "administrator"))
+        browser.send("initiatives.ask", wish, id=item.id, expect=status)
+    assert only(session).organisation == company
