@@ -254,3 +254,12 @@ def test_a_limit_stays_one_in_the_next_sheet(browser, session, make, founded):
     browser.fill("label.edit_indicator", {"at_most": "y"}, id=session.scalars(limits).one().id)
     read_set(browser, sheet, name="2028")
     assert [each.at_most for each in session.scalars(limits)] == [True, True]
+
+
+def test_a_sheet_keeps_the_scale_and_pass_mark_that_were_entered(founded, session, browser, make):
+    browser.sign_in(make.staff("membership"))
+    words = {"name": "Stricter", "lines": SHEET, "most_points": "5", "pass_percent": "90"}
+    seen = browser.fill("label.bring_set", words, expect=200).select_one("[name=seen]")["value"]
+    browser.fill("label.bring_set", words | {"seen": seen})
+    official = session.scalars(select(IndicatorSet).where(IndicatorSet.official)).one()
+    assert (official.most_points, official.pass_percent) == (5, 90)
