@@ -53,6 +53,10 @@ COUNT_FIRST = N_(
     "A proposal in writing is open, and only the answers of those who accept the rules would count."
     " Tick this once it is counted or taken back."
 )
+AWAITS_COUNT = Sentence(
+    N_("A proposal in writing has closed, and this could change its result. Count the answers"
+       " first, under Meetings.")
+)  # fmt: skip
 ONE_ASSEMBLY = N_("There is a members’ assembly already: %(name)s.")
 
 
@@ -121,6 +125,23 @@ def require_no_open_proposal(body: Body) -> None:
         raise Mistake("rivals", Sentence(COUNT_FIRST))
 
 
+def awaits_count(body: Body, *, closed_by: datetime, closed_after: datetime | None = None) -> bool:
+    """Tell whether a proposal in writing that closed within a time is not counted yet."""
+    proposals = select(WrittenProcedure.id).filter_by(body_id=body.id, state=WrittenState.OPEN)
+    closed = proposals.where(WrittenProcedure.closes_at <= closed_by)
+    if closed_after:
+        closed = closed.where(WrittenProcedure.closes_at > closed_after)
+    return db.session.scalar(closed.limit(1)) is not None
+
+
+def require_rules_can_change(body: Body, *, now: datetime) -> None:
+    """Refuse to ask for or drop the rules on competition while a proposal's count depends on it."""
+    if not body.rivals:
+        require_no_open_proposal(body)
+    elif awaits_count(body, closed_by=now):
+        raise Mistake("rivals", AWAITS_COUNT)
+
+
 def edit_body(
     body: Body,
     terms: BodyTerms,
@@ -145,8 +166,8 @@ def edit_body(
     if terms.size is not None and terms.size < occupied:
         raise Mistake("size", Sentence(TAKEN, {"number": occupied}))
     changes_rivals = terms.rivals != body.rivals
-    if changes_rivals and terms.rivals:
-        require_no_open_proposal(body)
+    if changes_rivals:
+        require_rules_can_change(body, now=now)
     if terms.quorum_percent != body.quorum_percent:
         keep_former_quorum(body, now=now)
     if corrects_quorum:

@@ -92,3 +92,19 @@ def test_only_who_accepted_the_rules_before_it_closed_is_counted(
     close(app, at)
     session.expire_all()
     assert asked.state == state
+
+
+def test_the_rules_are_not_dropped_between_the_close_and_the_count(
+    app, at, browser, session, make, board, elect, accepted, per, eva
+):
+    asked, staff = make.WrittenProcedure(body=board, closes_at=days(3)), make.staff("membership")
+    answer(browser, elect("Kari Lie", **accepted).person, asked, "yes")
+    at(asked.closes_at)
+    browser.sign_in(staff)
+    page = browser.fill("governance.edit_body", {"rivals": ""}, slug="styret", expect=422)
+    assert "Count the answers first" in page.text
+    close(app, at)
+    session.expire_all()
+    assert asked.resolution.outcome == "adopted"
+    browser.sign_in(staff)
+    browser.fill("governance.edit_body", {"rivals": ""}, slug="styret")
