@@ -17,7 +17,7 @@ from portal.governance.bodies.queries import seats as queries
 from portal.governance.bodies.queries.electorate import is_member
 from portal.governance.bodies.rules import SeatPeriod, is_past
 from portal.governance.bodies.service import requests
-from portal.governance.bodies.service.bodies import require_present
+from portal.governance.bodies.service.bodies import AWAITS_COUNT, awaits_count, require_present
 from portal.governance.bodies.service.competition import accepted_rules, keep_accepted_rules
 from portal.governance.bodies.service.deputies import (
     carry_deputies,
@@ -176,6 +176,8 @@ def give_seat(
     if person.state is not PersonState.ACTIVE:
         raise Mistake("email", CLOSED)
     term = rules.term_between(terms.days, zone=language.zone(), now=now)
+    if term.starts_at < now and awaits_count(body, closed_after=term.starts_at, closed_by=now):
+        raise Mistake("starts_on", AWAITS_COUNT)
     principal_id = seat_at(terms.deputy_of_id, term.starts_at)
     require_begun(principal_id, by=max(now, term.starts_at))
     seat = BodySeat(

@@ -11,6 +11,7 @@ from portal.governance.bodies import policy
 from portal.governance.bodies.audit_actions import BodyAction
 from portal.governance.bodies.rules import is_past
 from portal.governance.bodies.service import seats
+from portal.governance.bodies.service.bodies import AWAITS_COUNT, awaits_count
 from portal.models import (
     Actor,
     BodyMeeting,
@@ -38,6 +39,8 @@ def strike_out(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
         raise Refused(NOT_OVER)
     if was_used(seat):
         raise Refused(Sentence(WAS_USED, {"name": seat.person.name}))
+    if awaits_count(seat.body, closed_after=seat.starts_at, closed_by=seat.ends_at or now):
+        raise Refused(AWAITS_COUNT)
     seat.awaits_successor = False
     seats.close(seat, seats.ENDED, actor=actor, now=seat.starts_at)
     seats.record(BodyAction.STRUCK_OUT, seat, actor=actor, now=now)
