@@ -1,5 +1,7 @@
 """Interests in a merge of accounts: what kept either from judging something keeps the person."""
 
+from datetime import datetime
+
 from sqlalchemy import ColumnElement, Select, and_, delete, exists, or_, select
 from sqlalchemy.orm import aliased
 
@@ -39,6 +41,10 @@ STEPPED_OUT = Sentence(
     N_("The account that would go has stepped out of a proposal in writing. Wait until the answers"
        " are counted.")
 )  # fmt: skip
+AWAITS_COUNT = Sentence(
+    N_("The account that would go had a vote on a proposal in writing that has closed. Wait until"
+       " the answers are counted.")
+)  # fmt: skip
 MILDEST_FIRST = (ConflictState.CLEARED, ConflictState.OPEN, ConflictState.UPHELD)
 
 
@@ -61,6 +67,21 @@ def check(survivor: Person, duplicate: Person) -> None:
     ):
         if db.session.scalar(select(rows.exists())):
             raise Refused(reason)
+
+
+def require_counted(duplicate: Person, *, now: datetime) -> None:
+    """Refuse a merge that could take a voter from a proposal between its close and its count."""
+    closes_at = WrittenProcedure.closes_at
+    waiting = (
+        select(BodySeat.id)
+        .join(WrittenProcedure, WrittenProcedure.body_id == BodySeat.body_id)
+        .where(WrittenProcedure.state == WrittenState.OPEN, closes_at <= now)
+        .where(BodySeat.person_id == duplicate.id, BodySeat.votes, BodySeat.deputy_of_id.is_(None))
+        .where(BodySeat.starts_at < closes_at)
+        .where(or_(BodySeat.ends_at.is_(None), BodySeat.ends_at >= closes_at))
+    )
+    if db.session.scalar(waiting.limit(1)):
+        raise Refused(AWAITS_COUNT)
 
 
 def select_reviews(person: Person) -> Select[Review]:

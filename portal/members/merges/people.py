@@ -53,6 +53,7 @@ def check(survivor: Person, duplicate: Person) -> None:
 
 def merge(survivor: Person, duplicate: Person, *, actor: Actor, now: datetime) -> None:
     """Merge the duplicate into the survivor. The caller checks rights."""
+    interests.require_counted(duplicate, now=now)
     if survivor.last_signed_in_at is None and duplicate.last_signed_in_at:
         survivor.language, survivor.zone = duplicate.language, duplicate.zone  # their own choice
     mail.queue(*mails.accounts_merged(survivor, duplicate, now=now))  # while each has its address

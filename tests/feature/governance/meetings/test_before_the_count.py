@@ -2,9 +2,11 @@
 
 import pytest
 
+from portal.core.errors import Refused
 from portal.platform.language import day_of
 from tests.factories.base import days
 from tests.feature.governance.meetings.test_written_procedures import answer, close
+from tests.feature.governance.merges import merge_organisations, merge_people
 
 
 @pytest.fixture
@@ -63,3 +65,16 @@ def test_a_seat_from_before_the_close_is_given_after_the_count(browser, make, co
 def test_a_term_that_lasted_to_the_close_is_not_struck_out(browser, elect, tied, ended, status):
     seat = elect("Eva Moe", ends_at=days(ended))
     browser.send("governance.strike_out_seat", id=seat.id, expect=status)
+
+
+def test_a_voter_is_merged_only_after_the_count(app, session, make, against, count):
+    with pytest.raises(Refused):
+        merge_people(app, session, make, make.Person(), against.person)
+    merge_people(app, session, make, against.person, make.Person())
+    assert count() == "rejected"
+    merge_people(app, session, make, make.Person(), against.person)
+
+
+def test_an_answer_outlasts_the_merge_of_its_company(app, session, make, against, count):
+    merge_organisations(app, session, make, make.Organisation(), against.organisation)
+    assert count() == "rejected"
