@@ -335,3 +335,14 @@ def test_one_page_stores_the_same_list_once_and_another_list_too(browser, sessio
         file = (BytesIO(csv(HEADINGS, row)), "members.csv")
         browser.send("members.new_import", {"key": key, "file": file})
         assert session.scalar(select(func.count(MemberImport.id))) == lists
+
+
+@pytest.mark.parametrize(
+    ("language", "tally"), [("en", "1 new 1 changes something"), ("nb", "1 ny 1 endrer noe")]
+)
+def test_one_row_is_tallied_in_the_singular(browser, session, work, make, language, tally):
+    row = checked(browser, session, work, csv(HEADINGS, FJORD, SKOG))
+    row.tallies = {"new": 1, "changed": 1}
+    browser.language = language
+    browser.sign_in(make.staff("membership", language=language))
+    assert tally in browser.get("members.member_import", id=row.id).main.get_text(" ", strip=True)
