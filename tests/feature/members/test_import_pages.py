@@ -346,3 +346,9 @@ def test_one_row_is_tallied_in_the_singular(browser, session, work, make, langua
     browser.language = language
     browser.sign_in(make.staff("membership", language=language))
     assert tally in browser.get("members.member_import", id=row.id).main.get_text(" ", strip=True)
+
+
+def test_one_unconfirmed_organisation_is_spoken_of_as_one(browser, session, work, make):
+    make.colleague(make.Organisation(display_name=FJORD[0], confirmed_at=None))
+    row = checked(browser, session, work, csv(HEADINGS, FJORD))
+    assert "who administers this one" in browser.get("members.member_import", id=row.id).text
