@@ -405,3 +405,8 @@ def test_months_that_a_company_pays_in_full_are_no_aid_beyond_its_place(browser,
     assert browser.response.location == browser.address("programmes.participation", id=place.id)
     browser.fill("programmes.note_desk", {"months": "13"}, id=place.id)
     assert browser.open("GET", browser.response.location).select_one("#number")["value"] == "1"
+
+
+def test_one_month_at_a_desk_is_in_the_singular(browser, signed):
+    page = browser.get("programmes.note_desk", id=signed(("desk", 1, "small")).id)
+    assert "1 month at a desk, and no use" in page.main.get_text(" ", strip=True)
