@@ -131,3 +131,11 @@ def test_reviews_in_words_alone_count_on_the_panels_agenda(browser, read, team):
     read("Aa", None, None)
     browser.sign_in(team)
     assert "2 of 2 reviews" in browser.get("programmes.panel_agenda", id=read.stage.id).main.text
+
+
+def test_an_invitation_says_how_many_read_only_where_a_number_is_set(browser, make):
+    for wanted in (0, 2):
+        reviewer = make.Reviewer(stage=make.CallStage(reviews_wanted=wanted), invited=True)
+        browser.sign_in(reviewer.person)
+        page = browser.get("programmes.accept_reviewing", id=reviewer.id)
+        assert ("Each application is read by" in page.text) is bool(wanted)
