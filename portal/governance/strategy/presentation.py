@@ -64,8 +64,9 @@ def half_up(number: float) -> int:
 
 
 def share(number: int, answered: int) -> int:
-    """Return a share in whole percent."""
-    return half_up(number * 100 / answered) if answered else 0
+    """Return a share in whole percent; only nobody is 0, and only everybody is 100."""
+    percent = half_up(number * 100 / answered) if answered else 0
+    return min(max(percent, 1), 99) if 0 < number < answered else percent
 
 
 def labels(question: ConsultationQuestion) -> Iterator[tuple[int, str]]:
