@@ -233,3 +233,15 @@ def test_who_cancels_a_call_reads_which_applicants_are_not_told(office, make, bo
     text = next_page(office)
     assert "Nobody can be written to at: Nobody AS." in text
     assert "was open are told" not in text
+
+
+def test_the_warning_of_uninvited_people_leads_those_who_may_invite(office, make):
+    make.colleague(make.voting_member(), "representative", verified_at=None)
+    ballot, consultation = make.ballot("draft"), make.Consultation(state="draft")
+    link = ".banner a[href$='/imports/invite']"
+    assert office.get("governance.ballot", id=ballot.id).select(link)
+    assert office.get("governance.consultation", id=consultation.id).select(link)
+    office.sign_in(make.BodySeat(body=ballot.body, role="chair").person)
+    page = office.get("governance.ballot", id=ballot.id)
+    assert "not invited to the portal yet." in page.text
+    assert not page.select(link)
