@@ -245,3 +245,20 @@ def test_the_warning_of_uninvited_people_leads_those_who_may_invite(office, make
     page = office.get("governance.ballot", id=ballot.id)
     assert "not invited to the portal yet." in page.text
     assert not page.select(link)
+
+
+@pytest.mark.parametrize("move", ["complete", "cancel"])
+def test_who_ends_a_cohort_reads_which_companies_are_not_told(office, make, booked, bounce, move):
+    place = booked.participation
+    place.organisation.display_name = "Brim AS"
+    bounce(place.responsible)
+    call = make.Call(cohort=place.cohort)
+    nobody, reached = make.Organisation(display_name="Nobody AS"), make.Organisation()
+    make.colleague(reached, "representative")
+    for company in (nobody, reached):
+        make.Application(call=call, organisation=company, reviewed=True)
+    answers = {"reason": "No funds.", f"company_{place.id.hex}": "finishes"}
+    office.fill("programmes.end_cohort", answers, id=place.cohort_id, move=move)
+    text = next_page(office)
+    assert "Nobody can be written to at: Brim AS, Nobody AS." in text
+    assert "everybody concerned is told" not in text

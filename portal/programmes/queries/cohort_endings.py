@@ -38,10 +38,11 @@ from portal.platform.auth.who import request_time
 from portal.platform.versions import short_hash
 from portal.programmes.audit_actions import CohortAction, MentorAction, ProgrammeAction
 from portal.programmes.queries import programmes
-from portal.programmes.queries.cohort_sessions import open_sessions
+from portal.programmes.queries.calls import applicants_without_reader
+from portal.programmes.queries.cohort_sessions import companies_without_reader, open_sessions
 from portal.programmes.queries.cohorts import lock_cohort
 from portal.programmes.queries.figure_requests import UNANSWERED, is_past
-from portal.programmes.rules.cohorts import EDITABLE, PRESENT
+from portal.programmes.rules.cohorts import EDITABLE, PRESENT, is_for_the_record
 
 #: How a company's part in a cohort ends.
 DEPARTURES = (
@@ -119,6 +120,16 @@ def open_parts(cohort: Cohort) -> OpenParts:
         sessions=[session for session in sessions if session.starts_at > now],
         unticked=[session for session in sessions if session.starts_at <= now],
     )
+
+
+def not_told_of_end(cohort: Cohort, *, actor: Actor, now: datetime) -> Sequence[str]:
+    """Name the companies and applicants whom no letter would reach if a cohort ended now."""
+    if is_for_the_record(cohort):
+        return ()
+    calls = select(Call.id).where(Call.cohort_id == cohort.id)
+    is_open = Application.call_id.in_(calls) & Application.state.in_(ENDING)
+    applicants = applicants_without_reader(is_open, actor=actor, now=now)
+    return list(dict.fromkeys([*companies_without_reader(cohort, now=now), *applicants]))
 
 
 def companies(cohort: Cohort) -> Sequence[ResultRow]:

@@ -15,6 +15,7 @@ from portal.programmes.rules import cohort_endings as rules
 from portal.programmes.rules.cohorts import is_for_the_record
 from portal.programmes.service import cohort_endings as service
 from portal.programmes.views.blueprint import bp
+from portal.programmes.views.flashes import warn_of_companies_without_reader
 from portal.programmes.workflow import COHORT
 from portal.web.access import allows, current_actor, request_time
 
@@ -25,14 +26,22 @@ def end_cohort(ending: CohortEnding, form: EndCohortForm) -> ResponseReturnValue
     """Name what is open in a cohort, settle it, and complete or cancel the cohort."""
     cohort, actor, now = ending.cohort, current_actor(), request_time()
     if form.accepted:
+        unreached = queries.not_told_of_end(cohort, actor=actor, now=now)
         service.end_cohort(cohort, ending.move, form.closing_plan(), actor=actor, now=now)
         told = _("The cohort is over, and everybody concerned is told.")
-        flash(_("Saved.") if is_for_the_record(cohort) else told, "good")
+        flash(_("Saved.") if unreached or is_for_the_record(cohort) else told, "good")
+        warn_of_companies_without_reader(unreached)
         return redirect(url_for(".manage_cohort", id=cohort.id))
     if form.ending.parts.fingerprint != ending.parts.fingerprint:  # somebody was first
         form = EndCohortForm.about(ending)
         form.refuse(Mistake("seen", rules.OTHERS))
     form.seen.data = ending.parts.fingerprint
+    return ending_page(ending, form)
+
+
+def ending_page(ending: CohortEnding, form: EndCohortForm) -> ResponseReturnValue:
+    """Show what is open in a cohort, and whether the reader may end it."""
+    cohort, actor = ending.cohort, current_actor()
     return form.page(
         "programmes/cohorts/end.html",
         cohort=cohort,
