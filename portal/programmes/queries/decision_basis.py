@@ -1,6 +1,6 @@
 """What a decision rests on: how many reviews are in, and what the applicant reads of them."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
@@ -17,6 +17,7 @@ from portal.models import (
     CallStage,
     ConflictOfInterest,
     ConflictState,
+    EligibilityCheck,
     Outcome,
     Review,
     Reviewer,
@@ -103,3 +104,12 @@ def shared_comments(ids: Collection[UUID], *, before: datetime) -> Mapping[UUID,
         if score.get("shared") and score["comment"]:
             comments[id].setdefault(criterion, []).append(score["comment"])
     return comments
+
+
+def unmet_terms(decisions: Sequence[ApplicationDecision]) -> Mapping[UUID, int]:
+    """Count, by application, the terms of the call that the checklist says are not met."""
+    ids = [each.application_id for each in decisions]
+    unmet = select(EligibilityCheck.application_id).where(
+        EligibilityCheck.application_id.in_(ids), ~EligibilityCheck.met
+    )
+    return Counter(db.session.scalars(unmet))

@@ -23,7 +23,7 @@ from portal.programmes.queries.applications import (
     application_with_call,
     application_with_history,
 )
-from portal.programmes.queries.decision_basis import basis_of
+from portal.programmes.queries.decision_basis import basis_of, unmet_terms
 from portal.programmes.queries.decisions import ApprovedDecisions
 from portal.programmes.queries.offers import waiting_position
 from portal.programmes.rules import decisions as rules
@@ -159,7 +159,8 @@ def approve_decision(decision: ApplicationDecision, form: ApproveForm) -> Respon
     may = DECISION.offers("approve", decision, actor=current_actor())
     as_of = decision.approved_at or request_time()
     basis = basis_of([decision], as_of=as_of).get(decision.application_id)
-    return form.page("programmes/decisions/approve.html", decision=decision, basis=basis, may=may)
+    page = "programmes/decisions/approve.html"
+    return form.page(page, decision=decision, basis=basis, may=may, unmet=unmet_terms([decision]))
 
 
 def taken_over_from(before: str) -> str:

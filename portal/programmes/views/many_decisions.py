@@ -12,7 +12,7 @@ from portal.programmes import policy
 from portal.programmes.forms.many_decisions import ApproveTogetherForm, DecideTogetherForm
 from portal.programmes.queries import many_decisions as queries
 from portal.programmes.queries import stages as stage_queries
-from portal.programmes.queries.decision_basis import basis_of
+from portal.programmes.queries.decision_basis import basis_of, unmet_terms
 from portal.programmes.queries.many_decisions import DraftedDecisions
 from portal.programmes.service import many_decisions as service
 from portal.programmes.views.blueprint import bp
@@ -47,7 +47,8 @@ def approve_together(drafted: DraftedDecisions, form: ApproveTogetherForm) -> Re
     """Read what others prepared, letter by letter, and agree to many at once."""
     if not form.accepted:
         basis = basis_of(drafted.decisions, as_of=request_time())
-        return form.page("programmes/decisions/approve_together.html", drafted=drafted, basis=basis)
+        page = "programmes/decisions/approve_together.html"
+        return form.page(page, drafted=drafted, basis=basis, unmet=unmet_terms(drafted.decisions))
     seen = form.seen_versions()
     number = service.approve_together(seen, actor=current_actor(), now=request_time())
     if number:

@@ -230,3 +230,22 @@ def test_nothing_is_said_of_a_company_that_is_known_and_a_call_that_closed(
 ):
     browser.sign_in(team)
     assert not browser.get("programmes.prepare_decision", id=in_review.id).select(".banner")
+
+
+def test_a_term_found_unmet_after_an_offer_was_prepared_is_shown(
+    browser, session, in_review, team, colleague
+):
+    browser.sign_in(team)
+    offer = {"outcome": "offer", "feedback": "You convinced us."}
+    browser.fill("programmes.prepare_decision", offer, id=in_review.id)
+    pages = {
+        "programmes.assess": in_review.id,
+        "programmes.approve_decision": session.scalar(select(ApplicationDecision.id)),
+        "programmes.approve_together": in_review.call_id,
+    }
+    browser.sign_in(colleague)
+    for answer in ("yes", "no"):
+        tick(browser, in_review, "yes", answer)
+        for endpoint, id in pages.items():
+            text = browser.get(endpoint, id=id).text
+            assert ("It does not meet 1 term of this call." in text) == (answer == "no")
