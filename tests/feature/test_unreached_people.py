@@ -262,3 +262,22 @@ def test_who_ends_a_cohort_reads_which_companies_are_not_told(office, make, book
     text = next_page(office)
     assert "Nobody can be written to at: Brim AS, Nobody AS." in text
     assert "everybody concerned is told" not in text
+
+
+@pytest.mark.parametrize("who", ["staff", "representative"])
+@pytest.mark.parametrize("unreached", ["former", "colleague", "stranger"])
+def test_who_gives_a_place_away_reads_who_is_not_told(office, make, bounce, who, unreached):
+    """Only staff learn anything about the address of a stranger."""
+    company = make.Organisation()
+    former = make.colleague(company, "member", name="Kari Dahl")
+    new = make.Person() if unreached == "stranger" else make.colleague(company, "member")
+    holder = {"person": former, "name": former.name, "email": former.email}
+    place = make.delegate(make.ticket(make.Event(), 3), organisation=company, **holder)
+    gone = former if unreached == "former" else new
+    bounce(gone)
+    if who == "representative":
+        office.sign_in(make.colleague(company, who))
+    office.fill("events.substitute", {"name": new.name, "email": new.email}, id=place.id)
+    text, warns = next_page(office), who == "staff" or unreached != "stranger"
+    assert (f"Our letters to {gone.name} come back" in text) == warns
+    assert ("Both are told." in text) != warns

@@ -28,6 +28,7 @@ from portal.models import (
 from portal.models.members.addresses import Delivery, is_reachable
 from portal.models.members.people import is_notified
 from portal.platform.auth.roles import in_force
+from portal.platform.organisations import select_affiliated
 
 AT_ONCE = 500
 OFFER_RULE = "event-offer-ends"
@@ -155,6 +156,16 @@ def names_not_reached(*which: ColumnElement[bool]) -> Sequence[str]:
         *which, Delegate.email.in_(bounced), ~Delegate.person.has(is_reachable())
     )
     return db.session.scalars(query.order_by(Delegate.name).limit(MOST_NAMED)).all()
+
+
+def holder_not_reached(delegate: Delegate, *, for_staff: bool, now: datetime) -> Sequence[str]:
+    """Name a delegate whose letters come back. Others than staff learn it only of colleagues."""
+    if for_staff:
+        return names_not_reached(Delegate.id == delegate.id)
+    if delegate.organisation_id is None:
+        return ()
+    colleagues = select_affiliated(delegate.organisation_id, now=now).with_only_columns(Person.id)
+    return names_not_reached(Delegate.id == delegate.id, Delegate.person_id.in_(colleagues))
 
 
 def coordinators_to_notify(event: Event, change: str, rule: str, *, most: int) -> Sequence[Person]:

@@ -29,7 +29,7 @@ from portal.events.presentation.waiting_list import delegate_status, describe_st
 from portal.events.queries import delegates as queries
 from portal.events.queries import events, tickets
 from portal.events.queries.delegates import DelegateFilter
-from portal.events.queries.due import names_not_reached
+from portal.events.queries.due import holder_not_reached, names_not_reached
 from portal.events.queries.waiting_list import ahead_of
 from portal.events.service import delegates as service
 from portal.events.service import messages, waiting_list
@@ -146,12 +146,15 @@ def substitute(delegate: Delegate, form: SubstituteForm) -> ResponseReturnValue:
     """Give the place to a colleague."""
     if form.accepted:
         new, holder, address = form.substitute(), delegate.person, delegate.email
-        service.substitute(delegate, new, actor=current_actor(), now=request_time())
+        for_staff, now = policy.event_staff(current_actor()), request_time()
+        former = holder_not_reached(delegate, for_staff=for_staff, now=now)
+        service.substitute(delegate, new, actor=current_actor(), now=now)
         if holder and holder is delegate.person and address != delegate.email:
             return redirect_with_message(delegate.id, _("Saved."))
-        return redirect_with_message(
-            delegate.id, _("The place is %(name)s’s now. Both are told.", name=new.name)
-        )
+        unreached = sorted({*former, *holder_not_reached(delegate, for_staff=for_staff, now=now)})
+        warn_of_unreached(unreached)
+        told = _("The place is %(name)s’s now. Both are told.", name=new.name)
+        return redirect_with_message(delegate.id, _("Saved.") if unreached else told)
     return about(form, delegate, "substitute", fits=delegate.state is DelegateState.CONFIRMED)
 
 
