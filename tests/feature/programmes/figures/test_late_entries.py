@@ -91,3 +91,21 @@ def test_a_cohort_that_it_joined_afterwards_shows_no_closure(
     other_place.cohort.state, other_place.joined_on = "running", date(2026, 6, 5)
     close(asked_about(place, date(2026, 6, 2)))
     assert "Has closed" not in browser.get("programmes.cohort", id=other_place.cohort_id).tbody.text
+
+
+def test_who_doubts_a_closure_reads_that_it_stays_and_how_to_undo_it(
+    browser, session, place, asked_about, close
+):
+    june, stays = asked_about(place, date(2026, 6, 2)), "still counts as “Closed down”"
+    close(june)
+    assert stays in browser.get("programmes.ask_back", id=june.id).text
+    browser.fill("programmes.ask_back", {"question": "Did you really close?"}, id=june.id)
+    assert stays in browser.get("programmes.waive_figures", id=june.id).text
+    browser.fill("programmes.waive_figures", {"reason": "No answer."}, id=june.id)
+    session.refresh(june)
+    assert june.fate is CompanyFate.CLOSED
+
+    browser.fill("programmes.enter_figures", STILL_TRADING, id=june.id)
+    session.refresh(june)
+    assert june.fate is CompanyFate.TRADING
+    assert "still counts as" not in browser.get("programmes.ask_back", id=june.id).text
