@@ -294,6 +294,7 @@ class JudgeForm(ReasonInBothLanguages, BlankForm):
         form = cls()
         if not subjects[0].participation.is_present:
             form.verdict.choices = form.verdict.choices[:1]
+            form.note.description = ""
         return form
 
 
