@@ -336,6 +336,8 @@ from portal.models.news.words import (
     Audience as Audience,
 )
 from portal.models.platform import (
+    FIGURE_YEARS as FIGURE_YEARS,
+    NOTE_YEARS as NOTE_YEARS,
     AuditEvent as AuditEvent,
     Cluster as Cluster,
     Counter as Counter,

@@ -29,9 +29,17 @@ from portal.models.base import Base, Row, append_only, append_only_but_emptied
 from portal.models.members.words import StaffRole
 
 SEQUENCE = BigInteger().with_variant(Integer, "sqlite")
+NOTE_YEARS, FIGURE_YEARS = 5, 10
 
 
-class Cluster(Row):
+class RetentionPeriods:
+    """For how many years notes about companies, and their figures, are kept."""
+
+    note_years: Mapped[int] = mapped_column(default=NOTE_YEARS)
+    figure_years: Mapped[int] = mapped_column(default=FIGURE_YEARS)
+
+
+class Cluster(RetentionPeriods, Row):
     """The cluster that this portal serves: one row. While there is none, the portal is empty.
 
     `demo` marks a database that holds the invented cluster, and nothing but this mark opens the

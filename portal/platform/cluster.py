@@ -10,7 +10,15 @@ from flask import g
 from sqlalchemy import ColumnElement, Date, SQLColumnExpression, func, select
 
 from portal.extensions import db
-from portal.models import GRACE, AidScheme, Cluster, MembershipTerms, MembershipTier
+from portal.models import (
+    FIGURE_YEARS,
+    GRACE,
+    NOTE_YEARS,
+    AidScheme,
+    Cluster,
+    MembershipTerms,
+    MembershipTier,
+)
 from portal.platform.database import read_columns
 
 COLUMNS = (
@@ -26,6 +34,8 @@ COLUMNS = (
     Cluster.asks_registers,
     func.coalesce(select(MembershipTerms.grace_days).scalar_subquery(), GRACE.days).label("grace"),
     select(func.coalesce(func.max(AidScheme.years), 0)).scalar_subquery().label("aid_years"),
+    Cluster.note_years,
+    Cluster.figure_years,
 )
 PROFILE = select(*COLUMNS)  # built once, as every page asks for it
 
@@ -45,6 +55,8 @@ class Profile(NamedTuple):
     asks_registers: bool
     grace_days: int
     aid_years: int = 0
+    note_years: int = NOTE_YEARS
+    figure_years: int = FIGURE_YEARS
 
     def factor_by(self, since: datetime | None) -> datetime | None:
         """Return until when somebody has to have a second factor who has a role since then."""
@@ -77,6 +89,18 @@ def aid_years() -> int:
     """Return for how many years a grant of aid counts at most, on any legal basis."""
     cluster = profile()
     return cluster.aid_years if cluster else 0
+
+
+def note_years() -> int:
+    """Return for how many years notes of talks and of times with mentors are kept."""
+    cluster = profile()
+    return cluster.note_years if cluster else NOTE_YEARS
+
+
+def figure_years() -> int:
+    """Return for how many years the figures of companies are kept, also in reports."""
+    cluster = profile()
+    return cluster.figure_years if cluster else FIGURE_YEARS
 
 
 def zone() -> str:

@@ -4,6 +4,7 @@ from portal.members.accounts.policy import administrator, membership_staff
 from portal.models import (
     PORTAL,
     Actor,
+    Cluster,
     PageRevision,
     Person,
     PersonalExport,
@@ -42,6 +43,11 @@ def closes(actor: Actor, person: Person) -> bool:
 def makes_copy(actor: Actor, copy: PersonalExport) -> bool:
     """The portal itself, when its worker has put a copy together or its days are over."""
     return actor is PORTAL
+
+
+def sets_periods(actor: Actor, _cluster: Cluster) -> bool:
+    """Administrators of the portal."""
+    return administrator(actor)
 
 
 def clears(actor: Actor, _run: RetentionRun) -> bool:

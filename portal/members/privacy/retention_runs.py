@@ -11,9 +11,10 @@ from portal.members.accounts.policy import administrator
 from portal.members.privacy.audit_actions import PrivacyAction
 from portal.members.privacy.retention.batches import clear_batch, count
 from portal.members.privacy.retention.rules import BY_KEY, NIGHTLY, RULES
+from portal.members.privacy.rules import outdated_count
 from portal.members.privacy.workflow import CLEARING
 from portal.models import PORTAL, Actor, RetentionRun, RunState
-from portal.platform import audit, jobs
+from portal.platform import audit, cluster, jobs
 from portal.platform.audit import About
 
 CLEAR = "members.clear"
@@ -39,6 +40,8 @@ def create_run(rules: Sequence[str], *, actor: Actor, now: datetime) -> Retentio
         rules=list(rules),
         tallies=tallies,
         total=sum(each["due"] for each in tallies.values()),
+        note_years=cluster.note_years(),
+        figure_years=cluster.figure_years(),
         counted_at=now,
         counted_by_id=None if actor is PORTAL else actor.id,
         moved_at=now,
@@ -64,13 +67,15 @@ def start(row: RetentionRun, *, actor: Actor, now: datetime) -> None:
 
 
 def clear_next_batch(id: UUID, *, now: datetime) -> bool:
-    """Clear one more batch. Return whether there is more to do."""
+    """Clear one more batch. Return whether there is more to do; new periods end the run."""
     row = db.session.get_one(RetentionRun, id, with_for_update=True)
     if row.state is not RunState.RUNNING:
         return False
     # due as of the start, so that a run has an end
     moment = row.started_at or now
-    for key in row.rules:
+    cluster.forget()  # the command clears batch after batch in one context
+    keys = () if outdated_count(row, now=now) else row.rules
+    for key in keys:
         cleared_count = clear_batch(BY_KEY[key], now=moment)
         if cleared_count:
             tally = row.tallies[key]

@@ -1,17 +1,19 @@
-"""By when an answer is owed, and what stands in the way of one."""
+"""By when an answer is owed, and what stands in the way of one or of a clearing."""
 
 from datetime import UTC, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from portal.core.dates import months_after
 from portal.core.wording import N_, Sentence
-from portal.models import PrivacyRequest
+from portal.models import PrivacyRequest, RetentionRun
+from portal.platform import cluster
 
 #: Within how many calendar months an answer is owed; and with reasons, how many more.
 MONTHS, MORE_MONTHS = 1, 2
 
 EXTENDED = Sentence(N_("The time was extended once already."))
 TOO_LATE = Sentence(N_("The time is over. It can be extended only before it ends."))
+COUNT_AGAIN = Sentence(N_("The periods were changed since this was counted. Count again."))
 
 
 def due_at(received_at: datetime, zone: str, *, months: int = MONTHS) -> datetime:
@@ -31,3 +33,9 @@ def cannot_extend(request: PrivacyRequest, *, now: datetime) -> Sentence | None:
     if request.extended_at is not None:
         return EXTENDED
     return TOO_LATE if is_late(request, now=now) else None
+
+
+def outdated_count(run: RetentionRun, *, now: datetime) -> Sentence | None:
+    """Say that a run was counted with other periods: it would clear what nobody agreed to."""
+    current = cluster.note_years(), cluster.figure_years()
+    return COUNT_AGAIN if (run.note_years, run.figure_years) != current else None

@@ -2,7 +2,7 @@
 
 from portal.core.wording import N_
 from portal.core.workflow import Move, Workflow
-from portal.members.privacy import policy
+from portal.members.privacy import policy, rules
 from portal.models import (
     Actor,
     ExportState,
@@ -96,6 +96,7 @@ CLEARING: Workflow[RetentionRun, Actor] = Workflow(
         sources=(RunState.COUNTED,),
         target=RunState.RUNNING,
         may=policy.clears,
+        unless=rules.outdated_count,
     ),
     Move(
         name="finish",

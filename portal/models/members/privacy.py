@@ -15,7 +15,7 @@ from portal.models.actor import Actor
 from portal.models.base import Base, Row, append_only
 from portal.models.members.people import Person
 from portal.models.members.words import StaffRole
-from portal.models.platform import SEQUENCE
+from portal.models.platform import SEQUENCE, RetentionPeriods
 
 UNDER_WAY = text("state IN ('received', 'checked')")
 BEING_MADE = text("state = 'waiting'")
@@ -166,11 +166,11 @@ class PersonalExport(Row):
         return select(cls).where(cls.person_id == actor.id)
 
 
-class RetentionRun(Row):
+class RetentionRun(RetentionPeriods, Row):
     """One clearing of what is kept no longer: first counted, then perhaps run, batch by batch.
 
     `tallies` says by rule how much was `due` when it was counted, and how much is `done`. Without
-    `counted_by_id` it is the nightly one.
+    `counted_by_id` it is the nightly one. Its periods are those that it was counted with.
     """
 
     __tablename__ = "retention_run"

@@ -364,7 +364,7 @@ def describe_gaps(report: FunderReport) -> Sequence[str]:
                       day=language.day(report.to_on))
         )  # fmt: skip
     if report.content.get("lists_cleared"):
-        notes.append(translate(N_("The lists behind the numbers were cleared after ten years.")))
+        notes.append(translate(N_("The lists behind the numbers have been cleared.")))
     if report.content.get("unjudged"):
         notes.append(
             translate(N_("Some milestones are handed in and not judged yet. Until then they count"

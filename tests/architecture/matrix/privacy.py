@@ -35,6 +35,8 @@ POST members.erase_person                  - xo ooo o o>oo> o
 POST members.erase_person (unsure)         - xo ooo o o?oo? o
 POST members.erase_person (other)          - oo xoo o o!oo! o
 
+GET  members.retention_periods             - xx xxx x xxxx. x
+POST members.retention_periods             - xx xxx x xxxx> x
 GET  members.clearings                     - xx xxx x xxxx. x
 POST members.clearings                     - xx xxx x xxxx> x
 POST members.clearings (nothing)           - xx xxx x xxxx? x
@@ -70,6 +72,9 @@ WAYS = {
     "members.erase_person": To(values=TO_ERASE, body={"sure": "y"}),
     "members.erase_person (unsure)": To(values=TO_ERASE),
     "members.erase_person (other)": To(values=OF_MEMBER, body={"sure": "y"}),
+    "members.retention_periods": To(
+        body={"note_years": "3", "figure_years": "12", "edited_version": "1"}
+    ),
     "members.clearings": To(body={"rules": ["enquiries", "sessions"]}),
     "members.clearings (nothing)": To(),
     "members.clearing": To(values={"id": "{clearing_counted}"}),

@@ -49,7 +49,10 @@ class ClearingFunction(Protocol):
 
 @dataclass(frozen=True, kw_only=True)
 class Rule:
-    """A retention rule. `nightly` rules run by themselves."""
+    """A retention rule. `nightly` rules run by themselves.
+
+    `after` may have a gap for the years that the cluster keeps `notes` or `figures`.
+    """
 
     key: str
     label: str

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
+from math import ceil
 from uuid import UUID
 
 from sqlalchemy import String, cast, delete, exists, or_, select
@@ -68,6 +69,7 @@ from portal.models import (
     UsedAnswer,
 )
 from portal.platform import mail
+from portal.platform.cluster import figure_years, note_years
 
 
 def empty_applications(keys: Sequence[UUID], *, now: datetime) -> None:
@@ -97,12 +99,13 @@ CAME_TO_NOTHING = N_(
 )
 SAFETY = N_("Kept for as long as it helps to find misuse (GDPR, article 6 no. 1 f).")
 
-FOLLOWED = N_(
-    "So long it is followed how companies grow, and whoever paid for it may check (GDPR, article 5"
-    " no. 1 e)."
-)
-FOLLOWED_AFTER = N_("So long companies are followed after a programme (GDPR, article 5 no. 1 e).")
-FIVE_YEARS, TEN_YEARS = 5 * YEAR + 2 * DAY, 10 * YEAR + 3 * DAY
+FOLLOWED = N_("We follow how companies grow, and funders may check it (GDPR, article 5 no. 1 e).")
+FOLLOWED_AFTER = N_("We follow companies after a programme (GDPR, article 5 no. 1 e).")
+
+
+def whole_years(count: int) -> timedelta:
+    """Return the longest that so many years can last, with their leap days."""
+    return count * YEAR + ceil(count / 4) * DAY
 
 
 def remove_aid(keys: Sequence[UUID], *, now: datetime) -> None:
@@ -139,17 +142,18 @@ RULES = (
     Rule(
         key="contact_notes",
         label=N_("Notes of talks with organisations"),
-        after=N_("5 years after the talk"),
+        after=N_("%(notes)s years after the talk"),
         because=FOLLOWED_AFTER,
         due=due_selector(
-            ContactNote.id, when=lambda now: ContactNote.held_on < (now - FIVE_YEARS).date()
+            ContactNote.id,
+            when=lambda now: ContactNote.held_on < (now - whole_years(note_years())).date(),
         ),
         clear=remove(ContactNote.id),
     ),
     Rule(
         key="mentor_notes",
         label=N_("Notes of times with mentors, and what was agreed there"),
-        after=N_("5 years after they met. The hours stay"),
+        after=N_("%(notes)s years after they met. The hours stay"),
         because=FOLLOWED_AFTER,
         due=due_selector(
             MentorSession.id,
@@ -158,7 +162,7 @@ RULES = (
                 MentorSession.agreed != "",
                 MentorSession.staff_notes != "",
             ),
-            when=older_than(MentorSession.starts_at, than=FIVE_YEARS),
+            when=lambda now: MentorSession.starts_at < now - whole_years(note_years()),
         ),
         clear=empty(MentorSession.id, notes="", agreed="", staff_notes=""),
     ),
@@ -170,29 +174,30 @@ RULES = (
         due=due_selector(
             AidEntry.id,
             AidEntry.reverses_id.is_(None),
-            when=older_than(AidEntry.created_at, than=TEN_YEARS),
+            when=older_than(AidEntry.created_at, than=whole_years(10)),
         ),
         clear=remove_aid,
     ),
     Rule(
         key="figures",
         label=N_("Figures that companies told"),
-        after=N_("10 years after the day that they tell of"),
+        after=N_("%(figures)s years after the day that they tell of"),
         because=FOLLOWED,
         due=due_selector(
-            FigureRequest.id, when=lambda now: FigureRequest.as_of < (now - TEN_YEARS).date()
+            FigureRequest.id,
+            when=lambda now: FigureRequest.as_of < (now - whole_years(figure_years())).date(),
         ),
         clear=remove_figures,
     ),
     Rule(
         key="report_lists",
         label=N_("The lists of companies in reports to funders"),
-        after=N_("10 years after the first day of the report. Its totals stay"),
+        after=N_("%(figures)s years after the first day of the report. Its totals stay"),
         because=FOLLOWED,
         due=due_selector(
             FunderReport.id,
             HAS_LISTS,
-            when=lambda now: FunderReport.from_on < (now - TEN_YEARS).date(),
+            when=lambda now: FunderReport.from_on < (now - whole_years(figure_years())).date(),
         ),
         clear=clear_lists,
     ),

@@ -8,13 +8,23 @@ from flask_babel import gettext as _
 
 from portal.members.accounts.approval_messages import recheck_message
 from portal.members.accounts.policy import administrator, membership_staff
+from portal.members.accounts.queries import cluster
 from portal.members.blueprint import bp
 from portal.members.privacy import consents, erasure, policy, retention_runs, service
-from portal.members.privacy.forms import AnnounceForm, CountForm, EnterForm, EraseForm, StepForm
+from portal.members.privacy.forms import (
+    AnnounceForm,
+    CountForm,
+    EnterForm,
+    EraseForm,
+    PeriodsForm,
+    StepForm,
+)
 from portal.members.privacy.queries import namesakes, requests
+from portal.members.privacy.retention.periods import change_periods
 from portal.members.privacy.retention.rules import BY_KEY, RULES
+from portal.members.privacy.rules import outdated_count
 from portal.members.privacy.workflow import CLEARING, REQUEST
-from portal.models import Actor, PageRevision, PrivacyRequest, RetentionRun, RunState
+from portal.models import Actor, Cluster, PageRevision, PrivacyRequest, RetentionRun, RunState
 from portal.platform import audit, personal_data
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.forms.form import Form
@@ -129,6 +139,24 @@ def clearings(form: CountForm) -> ResponseReturnValue:
     return form.page("members/privacy/clearings.html", found=page, rules=RULES)
 
 
+@bp.route("/admin/clearing/periods", methods=["GET", "POST"])
+@allows(policy.sets_periods, on=cluster.cluster, form=PeriodsForm)
+def retention_periods(row: Cluster, form: PeriodsForm) -> ResponseReturnValue:
+    """Say for how many years notes and figures are kept."""
+    if not form.accepted:
+        return form.page("members/privacy/periods.html")
+    change_periods(
+        row,
+        notes=form.note_years.data,
+        figures=form.figure_years.data,
+        version=form.edited_version.data,
+        actor=current_actor(),
+        now=request_time(),
+    )
+    flash(_("Saved. Check that your privacy notice names the same periods."), "good")
+    return redirect(url_for(".clearings"))
+
+
 @bp.get("/admin/clearing/<uuid:id>")
 @sees(on=requests.run)
 def clearing(row: RetentionRun) -> ResponseReturnValue:
@@ -139,6 +167,7 @@ def clearing(row: RetentionRun) -> ResponseReturnValue:
         row=row,
         lines=[(BY_KEY[key], row.tallies[key]) for key in row.rules if key in BY_KEY],
         may_run=CLEARING.offers("run", row, actor=current_actor()),
+        outdated=outdated_count(row, now=request_time()),
     )
 
 

@@ -1,0 +1,27 @@
+"""For how long the cluster keeps notes about companies, and their figures."""
+
+from datetime import datetime
+
+from portal.core.errors import NotAllowed
+from portal.members.privacy import policy
+from portal.members.privacy.audit_actions import PrivacyAction
+from portal.models import Actor, Cluster
+from portal.platform import audit, cluster
+from portal.platform.audit import About
+from portal.platform.versions import require_version
+
+
+def change_periods(
+    row: Cluster, *, notes: int, figures: int, version: int | None, actor: Actor, now: datetime
+) -> None:
+    """Keep notes and figures for so many years. Nothing is cleared by that."""
+    if not policy.sets_periods(actor, row):
+        raise NotAllowed
+    if (notes, figures) == (row.note_years, row.figure_years):
+        return
+    before = {"note_years": row.note_years, "figure_years": row.figure_years}
+    require_version(row, version, theirs=before)
+    row.note_years, row.figure_years = notes, figures
+    about = About(details={"note_years": notes, "figure_years": figures}, internal=True)
+    audit.record(PrivacyAction.PERIODS_CHANGED, row, actor=actor, now=now, about=about)
+    cluster.forget()

@@ -1,0 +1,112 @@
+"""The cluster says how long notes and figures are kept; nothing goes that was not counted."""
+
+import pytest
+
+from portal.core import clock
+from portal.models import (
+    AuditEvent,
+    Cluster,
+    ContactNote,
+    FigureRequest,
+    FunderReport,
+    RetentionRun,
+    RunState,
+    SessionState,
+)
+from tests.feature.members.test_privacy_retention import ago, clear, how_many, only, work_off
+
+pytestmark = pytest.mark.both_databases
+PERIODS = "members.retention_periods"
+
+
+@pytest.fixture(autouse=True)
+def administrator(make, browser):
+    browser.sign_in(make.staff("administrator", factor_since=clock.now()))
+
+
+@pytest.fixture
+def cluster(session):
+    return only(session, Cluster)
+
+
+def test_notes_go_after_the_years_that_were_set(app, browser, session, make):
+    held = {"mentor": make.Mentor(), "participation": make.Participation(), "minutes": 60}
+    for days in (1100, 1090):
+        make.ContactNote(held_on=ago(days).date(), text=f"{days} days ago")
+        make.MentorSession(starts_at=ago(days), state=SessionState.HELD, notes="Prices.", **held)
+    browser.fill(PERIODS, {"note_years": "3"})
+    page = browser.get("members.clearings").text
+    assert "3 years after the talk" in page
+    assert "10 years after the day that they tell of" in page
+    cleared = clear(app, browser, session, "contact_notes", "mentor_notes")
+    assert cleared == {"contact_notes": (1, 1), "mentor_notes": (1, 1)}
+    assert only(session, ContactNote).text == "1090 days ago"
+
+
+def test_figures_and_lists_stay_for_the_years_that_were_set(app, browser, session, make):
+    content = {"sections": [{"key": "companies", "numbers": [], "rows": [["Fjord"]]}]}
+    report = {
+        "programme": make.Programme(),
+        "made_at": ago(1),
+        "made_by_id": make.Person().id,
+        "content": content,
+    }
+    for days in (4390, 4375):
+        make.FigureRequest(figures=[make.Figure()], as_of=ago(days).date())
+        session.add(FunderReport(from_on=ago(days).date(), to_on=ago(4000).date(), **report))
+    session.commit()
+    browser.fill(PERIODS, {"figure_years": "12"})
+    cleared = clear(app, browser, session, "figures", "report_lists")
+    assert cleared == {"figures": (1, 1), "report_lists": (1, 1)}
+    assert only(session, FigureRequest).as_of == ago(4375).date()
+
+
+@pytest.fixture
+def counted(browser, session, make):
+    for days in (2000, 1500):
+        make.ContactNote(held_on=ago(days).date())
+    browser.send("members.clearings", {"rules": ["contact_notes"]})
+    return only(session, RetentionRun)
+
+
+def test_a_count_with_other_periods_cannot_be_cleared(app, browser, session, counted):
+    assert "Clear it" in browser.get("members.clearing", id=counted.id).text
+    browser.fill(PERIODS, {"note_years": "2"})
+    page = browser.get("members.clearing", id=counted.id).text
+    assert "Count again." in page
+    assert "5 years after the talk" in page
+    assert "Clear it" not in page
+    browser.send("members.run_clearing", id=counted.id, expect=409)
+    work_off(app)
+    assert only(session, RetentionRun).state is RunState.COUNTED
+
+
+def test_new_periods_stop_a_clearing_that_runs(app, browser, session, counted):
+    browser.send("members.run_clearing", id=counted.id)
+    browser.fill(PERIODS, {"note_years": "2"})
+    work_off(app)
+    assert how_many(session, ContactNote) == 2
+    assert "Count again." in browser.get("members.clearing", id=counted.id).text
+
+
+@pytest.mark.parametrize(
+    ("typed", "said"),
+    [
+        ({"note_years": "1"}, "Write a number from 2 to 30."),
+        ({"figure_years": "6"}, "Write a number from 7 to 30."),
+        ({"figure_years": "2036"}, "Write a number from 7 to 30."),
+        ({"note_years": ""}, "Write a number of years."),
+    ],
+)
+def test_a_wrong_period_is_refused(browser, cluster, typed, said):
+    assert said in browser.fill(PERIODS, typed, expect=422).text
+    assert (cluster.note_years, cluster.figure_years) == (5, 10)
+
+
+def test_an_old_form_does_not_undo_a_change(browser, cluster, session):
+    form = {"note_years": "5", "figure_years": "10", "edited_version": cluster.version}
+    for _click in range(2):
+        browser.send(PERIODS, form | {"figure_years": "15"})
+    browser.send(PERIODS, form | {"note_years": "3"}, expect=409)
+    assert (cluster.note_years, cluster.figure_years) == (5, 15)
+    assert how_many(session, AuditEvent, AuditEvent.action == "cluster.periods_changed") == 1
