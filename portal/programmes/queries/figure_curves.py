@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from uuid import UUID
 
-from sqlalchemy import Row, select
+from sqlalchemy import ColumnElement, Row, or_, select
 
 from portal.extensions import db
 from portal.models import (
@@ -68,15 +68,16 @@ def own_figures(place: Participation | Application, *, actor: Actor | None) -> O
     """
     rows = own_rows(place)
     answers = [row for row in rows if row.FigureRequest.state not in UNANSWERED]
-    others: Mapping[UUID, Sequence[int]] = {}
-    if answers and isinstance(place, Participation):
-        own = {place.organisation_id, *(actor.organisation_ids if actor else ())}
-        others = values_of_others(place, answers[-1].FigureRequest, own=own)
     last = {(row.FigureValue.figure_id, row.FigureRequest.id): row for row in answers if row.Figure}
     by_figure = defaultdict(list)
     for row in last.values():
         if row.valid is not None:
             by_figure[row.Figure].append(row)
+    others: Mapping[UUID, Sequence[int]] = {}
+    if answers and isinstance(place, Participation):
+        own = {place.organisation_id, *(actor.organisation_ids if actor else ())}
+        ends = {figure.id: points[-1].FigureRequest for figure, points in by_figure.items()}
+        others = values_of_others(place, answers[-1].FigureRequest, own=own, ends=ends)
     waits = [row.FigureRequest for row in rows if row.FigureRequest.state in UNANSWERED]
     curves = [
         make_curve(figure, figure_rows, others.get(figure.id, ()))
@@ -106,9 +107,17 @@ def own_rows(place: Participation | Application) -> Sequence[OwnRow]:
 
 
 def values_of_others(
-    place: Participation, request: FigureRequest, *, own: set[UUID]
+    place: Participation,
+    request: FigureRequest,
+    *,
+    own: set[UUID],
+    ends: Mapping[UUID, FigureRequest] | None = None,
 ) -> Mapping[UUID, Sequence[int]]:
-    """Return the values of the cohort's other companies for the same time, in order of answer."""
+    """Return the values of the cohort's other companies for the same time, in order of answer.
+
+    With `ends`, each figure is taken at the time of the request at which its curve ends.
+    """
+    times = [(FigureValue.figure_id == id) & is_at_time_of(end) for id, end in (ends or {}).items()]
     rows = (
         select(FigureRequest.id, FigureValue.figure_id, FigureValue.hundredths)
         .join(FigureRequest.participation)
@@ -116,8 +125,7 @@ def values_of_others(
         .where(
             Participation.cohort_id == place.cohort_id,
             ~is_second_place(),
-            FigureRequest.moment == request.moment,
-            FigureRequest.months == request.months,
+            or_(*times) if times else is_at_time_of(request),
             FigureRequest.state.in_(REPORTED),
             FigureRequest.fate.is_distinct_from(CompanyFate.UNREACHABLE),  # theirs are registers'
             FigureRequest.organisation_id.not_in(own),
@@ -131,6 +139,11 @@ def values_of_others(
         figure: [value for value in values.values() if value is not None]
         for figure, values in by_figure.items()
     }
+
+
+def is_at_time_of(request: FigureRequest) -> ColumnElement[bool]:
+    """Return what is true of requests about the same time in a programme as this one."""
+    return (FigureRequest.moment == request.moment) & (FigureRequest.months == request.months)
 
 
 def make_curve(figure: Figure, rows: Sequence[OwnRow], others: Sequence[int]) -> Curve:

@@ -395,3 +395,31 @@ def test_the_file_marks_what_the_sums_leave_out(browser, session, tell, team, co
         row["Employees"]: row["Not counted in the sums"] for row in read_csv(browser.response.data)
     }
     assert (marks[900], bool(marks[5])) == ("Employees", False)
+
+
+@pytest.mark.both_databases
+def test_the_range_of_a_figure_stays_after_a_quarter_that_asks_for_another(
+    browser, make, tell, company, founder, grants
+):
+    place = tell("", 2, organisation=company)
+    others = [tell(f"Other {number}", 10 * number) for number in range(5)]
+    for number, each in enumerate([*others, place]):
+        quarter = make.FigureRequest(
+            participation=each, moment=M.DURING, months=3, as_of=date(2026, 6, 2),
+            figures=[grants], state=S.ACCEPTED, answered_at=datetime(2026, 6, 9, tzinfo=UTC),
+        )  # fmt: skip
+        make.FigureValue(request=quarter, figure=grants, hundredths=number * 500_00)
+    browser.sign_in(founder)
+    page = browser.get("programmes.participation", id=place.id)
+    assert "between NOK 500 and NOK 1,500." in page.text
+    assert "between 10 and 30." in page.text
+
+
+def test_the_range_is_of_the_time_at_which_the_curve_ends(browser, tell, company, founder):
+    place = tell("", 2, None, fate=CompanyFate.TRADING, organisation=company)
+    for number in range(5):
+        tell(f"Other {number}", 10 * number, 100 * number)
+    browser.sign_in(founder)
+    page = browser.get("programmes.participation", id=place.id)
+    assert [text.text for text in page.select(".chart .value")] == ["2"]
+    assert "between 10 and 30." in page.text
