@@ -105,6 +105,9 @@ def test_one_company_of_many_gets_the_hour(session, race, bookings):
 def test_without_the_lock_no_company_is_told_that_the_hour_is_gone(race, bookings):
     outcomes = race(bookings, book_without_lock)
     assert not any("not free any more" in each for each in outcomes), outcomes
+    # The row's version still stops the others, with an error in place of the sentence.
+    assert outcomes.count("done") == 1, outcomes
+    assert sum("StaleDataError" in each for each in outcomes) == COMPANIES - 1, outcomes
 
 
 def test_a_mentors_last_hours_are_promised_once(session, race, promises):

@@ -347,3 +347,64 @@ def test_who_leaves_a_company_frees_only_their_own_tasks_in_it(browser, make):
     assert here.responsible_id is None
     assert (of_colleague.responsible_id, milestone.owner_id) == (stays.id, stays.id)
     assert elsewhere.responsible_id == leaver.person.id
+
+
+def test_two_hundred_companies_stand_on_one_page(browser, make, team, cohort):
+    for _company in range(200):
+        make.Participation(cohort=cohort)
+    browser.sign_in(team)
+    page = browser.get("programmes.cohort", id=cohort.id)
+    assert (len(names(page)), page.select("a[rel=next]")) == (200, [])
+
+
+@pytest.mark.both_databases
+def test_the_newest_sign_is_named_with_its_day(browser, make, team, cohort, join):
+    company = join("Nordlys")
+    came_at, handed_in_at = (days(far).replace(hour=12) for far in (-20, -10))
+    make.ContactNote(organisation=company.organisation, held_on=days(-30).date())
+    held = make.CohortSession(cohort=cohort, starts_at=came_at)
+    make.Attendance(session_id=held.id, participation=company)
+    browser.sign_in(team)
+    page = browser.get("programmes.cohort", id=cohort.id)
+    assert f"{came_at:%-d %B %Y}, session of the cohort" in page.tbody.text
+    make.Milestone(participation=company, state="submitted", submitted_at=handed_in_at)
+    page = browser.get("programmes.cohort", id=cohort.id)
+    assert f"{handed_in_at:%-d %B %Y}, milestone handed in" in page.tbody.text
+
+
+def test_a_late_milestone_and_used_hours_are_said_in_words(browser, make, team, cohort, join):
+    company, due_on = join("Nordlys"), days(-3).date()
+    make.Milestone(participation=company, title="A sale", due_on=due_on)
+    mentoring = make.Mentoring(participation=company, hours=2)
+    make.MentorSession(
+        participation=company, mentor=mentoring.mentor, state=SessionState.HELD, minutes=120,
+        starts_at=days(-2), mentor_confirmed_at=days(-1), company_confirmed_at=days(-1),
+    )  # fmt: skip
+    browser.sign_in(team)
+    row = row_of(browser.get("programmes.cohort", id=cohort.id), "Nordlys")
+    assert f"“A sale” was due on {due_on:%-d %B %Y} and is not handed in." in row
+    assert "Has used all 2 hours agreed with its mentors." in row
+
+
+def test_the_file_leaves_out_whom_the_filter_does(browser, make, team, cohort, join):
+    join("Silent")
+    make.ContactNote(organisation=join("Heard").organisation)
+    browser.sign_in(team)
+    page = browser.get("programmes.cohort", id=cohort.id, need="silent")
+    browser.open("GET", page.select_one("a[href*='companies.csv']")["href"])
+    assert [line.split(";")[0] for line in browser.response.text.splitlines()[1:]] == ["Silent"]
+
+
+@pytest.mark.both_databases
+def test_silence_stands_on_the_desk_of_the_manager_alone_until_a_talk(
+    browser, make, team, colleague, join
+):
+    one, two = join("One"), join("Two")
+    browser.sign_in(colleague)
+    assert "Nothing is heard" not in browser.get("site.desk").text
+    browser.sign_in(team)
+    assert "Nothing is heard from 2 companies" in browser.get("site.desk").text
+    make.ContactNote(organisation=one.organisation)
+    assert "Nothing is heard from Two" in browser.get("site.desk").text
+    make.ContactNote(organisation=two.organisation)
+    assert "Nothing is heard" not in browser.get("site.desk").text

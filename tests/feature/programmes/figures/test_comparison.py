@@ -1,10 +1,13 @@
 """Applicants who were turned down are asked for figures, to compare with those who took part."""
 
+from datetime import date
+
 import pytest
 from sqlalchemy import select
 
 from portal.models import ApplicationState, FigureRequest
 from tests.factories.base import days
+from tests.feature.programmes.records import mails
 
 
 @pytest.mark.parametrize("got_in", [True, False])
@@ -37,3 +40,19 @@ def test_a_later_application_that_is_withdrawn_does_not_end_the_comparison(
     browser.fill("programmes.withdraw", id=second.id)
     run_jobs()
     assert session.scalars(select(FigureRequest.application_id)).all() == [first.id]
+
+
+def test_an_applicant_is_asked_in_each_of_five_years_and_then_no_more(
+    session, make, later, run_jobs, cohort, company, founder
+):
+    make.Application(
+        call=make.Call(cohort=cohort, closed=True), organisation=company, sent=True,
+        state=ApplicationState.UNSUCCESSFUL, lead_id=founder.id, figures_agreed_at=days(-30),
+        ended_at=days(0),
+    )  # fmt: skip
+    for year in range(2026, 2033):
+        later(year, 3, 3)
+        run_jobs()
+    asked_about = session.scalars(select(FigureRequest.as_of).order_by("as_of")).all()
+    assert asked_about == [date(year, 3, 2) for year in range(2027, 2032)]
+    assert [to for to, _subject in mails(session)] == [founder.email] * 5

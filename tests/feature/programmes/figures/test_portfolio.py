@@ -423,3 +423,12 @@ def test_the_range_is_of_the_time_at_which_the_curve_ends(browser, tell, company
     page = browser.get("programmes.participation", id=place.id)
     assert [text.text for text in page.select(".chart .value")] == ["2"]
     assert "between 10 and 30." in page.text
+
+
+def test_a_company_that_was_not_reached_is_noted_and_leaves_both_sums(
+    browser, tell, later, team, cohort
+):
+    tell("Aa", 2, 5)
+    tell("Bb", 4, 9, fate=CompanyFate.UNREACHABLE)
+    later(2026, 12, 1)
+    assert change_of(browser, team, cohort) == "1 of 2 companies: 2 → 5 jobs not reached: 1"

@@ -188,3 +188,17 @@ def test_a_mentor_who_was_not_proposed_is_chosen_by_name(
     assert session.scalars(select(Mentoring.mentor_id)).all() == [other.id]
     letters = session.scalars(select(OutgoingMail.text)).all()
     assert ["You have agreed on one hour together." in text for text in letters] == [True, True]
+
+
+def test_a_mentor_reads_neither_figures_nor_talks_of_their_company(
+    browser, make, mentoring, place, cohort, company, ola, team
+):
+    request = make.FigureRequest(participation=place)
+    make.ContactNote(organisation=company, text="Cash ends in May.")
+    browser.sign_in(team)
+    assert "Cash ends in May." in browser.get("members.organisation", slug=company.slug).text
+    browser.sign_in(ola)
+    assert "Cash ends in May." not in browser.get("mentors.mentoring", id=mentoring.id).text
+    browser.get("members.organisation", slug=company.slug, expect=404)
+    browser.get("programmes.figure_request", id=request.id, expect=404)
+    browser.get("programmes.cohort_figures", id=cohort.id, expect=403)

@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import Milestone, SessionSide, SessionState
+from portal.models import Milestone, OutgoingMail, SessionSide, SessionState
 from tests.factories.base import days
 from tests.feature.programmes.records import mails
 from tests.support.browser import filled_in
@@ -202,6 +202,8 @@ def test_a_company_never_reads_the_notes_for_staff(
         assert "We talked about prices." in page.text
         assert SECRET not in page.text
     assert not any(SECRET in mail for _to, mail in mails(session))
+    [letter] = session.scalars(select(OutgoingMail.text).filter_by(recipient=founder.email))
+    assert SECRET not in letter
 
 
 @pytest.mark.both_databases
