@@ -112,8 +112,8 @@ def milestone_to_move(id: UUID, move: str, *, actor: Actor) -> MilestoneMove:
     return MilestoneMove(milestone(id, actor=actor), move)
 
 
-def milestones_to_miss(*, now: datetime) -> Sequence[UUID]:
-    """Return the milestones whose day and the week after it are past, for jobs."""
+def milestones_to_miss(*among: ColumnElement[bool], now: datetime) -> Sequence[UUID]:
+    """Return the milestones whose day and the week after it are past."""
     past = cluster.today(now=now) - MISSED_AFTER
     # One that comes back after its cohort's last day keeps its day, and has its week all the same.
     just_back = exists().where(
@@ -125,7 +125,7 @@ def milestones_to_miss(*, now: datetime) -> Sequence[UUID]:
     statement = (
         select(Milestone.id)
         .join(Milestone.participation)
-        .where(Milestone.state.in_(EDITABLE), Milestone.due_on < past, ~just_back)
+        .where(Milestone.state.in_(EDITABLE), Milestone.due_on < past, ~just_back, *among)
         .where(Participation.state.in_(AT_WORK))
     )
     return db.session.scalars(

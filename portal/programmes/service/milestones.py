@@ -329,9 +329,16 @@ def drop_open(
     now: datetime,
     by_language: Bilingual | None = None,
 ) -> None:
-    """Give up what a company has not reached when it stays to the end."""
+    """Give up what a company has not reached when it stays to the end.
+
+    What the worker has yet to count as missed is missed, without the letter about opening it again.
+    """
+    overdue = queries.milestones_to_miss(Participation.id == participation.id, now=now)
     for milestone in participation.milestones:
-        if milestone.state in cohort_rules.OPEN_MILESTONES:
+        if milestone.id in overdue:
+            step = make_move("miss", milestone, actor=PORTAL, now=now)
+            record_move("miss", milestone, step, actor=PORTAL, now=now)
+        elif milestone.state in cohort_rules.OPEN_MILESTONES:
             give_up(milestone, reason, by_language, actor=actor, now=now)
 
 

@@ -419,3 +419,23 @@ def test_what_was_handed_in_anew_is_read_before_it_is_judged(
     assert "The signed contract." in page.text
     browser.send(judge, filled_in(page.main.form) | {"verdict": "achieved", "note": ""}, id=id)
     assert milestone.state is MilestoneState.ACHIEVED
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(
+    ("state", "ends_as"),
+    [(ParticipationState.ACTIVE, M.MISSED), (ParticipationState.PAUSED, M.DROPPED)],
+)
+def test_what_is_overdue_at_the_end_of_a_cohort_is_missed_without_the_worker(
+    browser, session, make, milestone, place, manager, state, ends_as
+):
+    milestone.due_on, place.state = days(-10).date(), state
+    in_its_week = make.Milestone(participation=place, due_on=days(-3).date())
+    browser.sign_in(manager)
+    answers = {"reason": "It is over.", f"company_{place.id.hex}": "finishes"}
+    browser.fill("programmes.end_cohort", answers, id=place.cohort_id, move="complete")
+    assert (milestone.state, in_its_week.state) == (ends_as, M.DROPPED)
+    assert [subject for _to, subject in mails(session) if "Missed" in subject] == []
+    browser.sign_in(make.staff("programmes"))
+    browser.fill("programmes.reopen_cohort", {"reason": "Too early."}, id=place.cohort_id)
+    assert (milestone.state is M.MISSED, in_its_week.state) == (ends_as is M.MISSED, M.PLANNED)
