@@ -108,3 +108,18 @@ def test_a_merged_member_that_can_answer_no_more_is_not_waited_for(
     merge_organisations(app, session, make, kept.organisation, lost.organisation)
     browser.sign_in(make.staff("membership"))
     assert turnout in browser.get("governance.consultation", id=consultation.id).text
+
+
+@pytest.mark.parametrize(("first", "last", "moved"), [(-9, -2, "closes_on"), (2, 9, "opens_on")])
+def test_one_that_is_opened_by_moving_a_day_is_answered_without_the_worker(
+    browser, make, first, last, moved
+):
+    member = make.colleague(make.voting_member())
+    consultation = make.Consultation(
+        opens_on=today() + timedelta(first), closes_on=today() + timedelta(last), text_en="Why?"
+    )
+    browser.sign_in(make.staff("membership"))
+    browser.fill("governance.edit_consultation", {moved: today().isoformat()}, id=consultation.id)
+    assert "0 of 1 have" in browser.get("governance.consultation", id=consultation.id).text
+    browser.sign_in(member)
+    assert "Answer for" in browser.get("governance.consultation", id=consultation.id).text

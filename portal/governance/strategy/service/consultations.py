@@ -151,6 +151,8 @@ def edit_consultation(
     change(consultation, terms)
     consultation.bodies = [*bodies]
     bump_version(consultation)
+    if rules.is_open(consultation, now=now):
+        responses.add_responses(consultation, now=now)
     audit.record(ConsultationAuditAction.EDITED, consultation, actor=actor, now=now)
 
 
