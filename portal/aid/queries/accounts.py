@@ -46,6 +46,7 @@ from portal.models import (
     ResultRow,
     StaffRole,
 )
+from portal.platform.cluster import aid_years
 from portal.platform.exchange_rates import EURO, has_rate
 from portal.platform.paging import Order, PageOfRows, page
 from portal.platform.versions import short_hash
@@ -57,8 +58,6 @@ LINES = 20
 MOST_COUNTED = 100
 #: A file for the public register has no more lines than this.
 MOST = 5000
-#: So many years after its cohort nobody is asked what a place was worth: its aid counts no more.
-YEARS_ASKED_ABOUT = 3
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -235,8 +234,9 @@ def places_without_worth(*, today: date) -> Select[UUID]:
     """Select the places that companies signed for and of which nobody entered what they are worth.
 
     Whoever came by an offer signed that; whoever was taken in has an agreement of its own.
+    A cohort is left out once its aid counts on no legal basis.
     """
-    recent = select(Cohort.id).where(Cohort.ends_on >= years_before(today, YEARS_ASKED_ABOUT))
+    recent = select(Cohort.id).where(Cohort.ends_on >= years_before(today, aid_years()))
     by_offer = and_(Participation.application_id.is_not(None), Participation.agreement_id.is_(None))
     signed = or_(by_offer, Participation.signed_at.is_not(None))
     query = select(Participation.id).where(Participation.cohort_id.in_(recent))

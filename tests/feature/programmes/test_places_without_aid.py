@@ -67,3 +67,13 @@ def test_a_list_that_was_never_signed_says_nothing_of_a_place(app, session, make
     session.commit()
     with app.app_context():
         assert db.session.scalar(select(Participation.id).where(has_no_aid()))
+
+
+@pytest.mark.parametrize(("years", "ago", "asked"), [(5, 4, True), (5, 6, False), (1, 2, False)])
+def test_a_worth_is_asked_for_as_long_as_aid_counts(browser, make, team, years, ago, asked):
+    ends_on, began = days(-365 * ago).date(), days(-365 * ago - 90)
+    cohort = make.Cohort(starts_on=began.date(), ends_on=ends_on, state=CohortState.COMPLETED)
+    make.Participation(cohort=cohort, agreement=make.Agreement(), signed_at=began)
+    browser.sign_in(team)
+    browser.fill("aid.edit_scheme", {"years": str(years)}, id=make.AidScheme().id)
+    assert bool(places_to_value(browser, team)) is asked
