@@ -228,3 +228,12 @@ def test_the_office_reads_no_score_of_an_expert_before_the_visit_is_over(
     assert "Too thin." in browser.get("assessments.result", id=visited.id).text
     visited.visit_ends_at = days(1)
     assert "Too thin." not in browser.send("assessments.result", expect=422, id=visited.id).text
+
+
+def test_a_result_is_judged_by_the_scale_and_pass_mark_of_its_set(browser, office, visited):
+    visited.indicator_set.most_points, visited.indicator_set.pass_percent = 10, 60
+    for first, state in ((5, AssessmentState.FAILED), (6, AssessmentState.PASSED)):
+        points = dict.fromkeys(report(0), "6") | {"points_1": str(first)}
+        browser.fill("assessments.result", points, id=visited.id)
+        assert visited.state is state
+    assert "186 of 310 points" in browser.get("assessments.assessment", id=visited.id).text

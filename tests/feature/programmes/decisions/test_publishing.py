@@ -281,3 +281,16 @@ def test_places_that_are_held_are_not_free_for_approved_offers(
     browser.sign_in(team)
     page = browser.fill("programmes.publish_decisions", id=call.id, expect=409)
     assert "Approved offers: 2. Free places: 1." in page.text
+
+
+def test_an_offer_stands_for_the_days_that_staff_entered(
+    browser, session, make, call, in_review, team, colleague, at
+):
+    approved(make, in_review, team, colleague)
+    browser.sign_in(team)
+    browser.fill("programmes.edit_call", {"offer_days": "5"}, id=call.id)
+    at(datetime(2026, 3, 17, 9, 30, tzinfo=UTC))
+    browser.sign_in(team)
+    browser.press("programmes.assess", "Publish", id=in_review.id)
+    assert session.scalar(select(Offer.expires_at)) == datetime(2026, 3, 22, 11, tzinfo=UTC)
+    assert "22\u00a0March 2026" in session.scalar(select(OutgoingMail.text))
