@@ -154,6 +154,7 @@ def companies(cohort: Cohort) -> Sequence[ResultRow]:
     statement = (
         select(
             Participation.id, Participation.state, Participation.organisation_id,
+            Participation.agreement_id, Participation.signed_at,
             Organisation.display_name, unsettled.label("unsettled"),
             unread.label("unread"), owes.label("owes_figures"), booked.label("has_booked"),
             answered.label("unread_figures"),

@@ -77,3 +77,23 @@ def test_a_worth_is_asked_for_as_long_as_aid_counts(browser, make, team, years, 
     browser.sign_in(team)
     browser.fill("aid.edit_scheme", {"years": str(years)}, id=make.AidScheme().id)
     assert bool(places_to_value(browser, team)) is asked
+
+
+@pytest.mark.parametrize("case", ["unsigned", "signed", "no agreement", "never began"])
+def test_staff_read_that_a_place_would_end_unsigned(browser, make, team, cohort, case):
+    agreement = make.Agreement(cohort_id=cohort.id, support=[DESK | {"price": 0}])
+    place = make.Participation(
+        cohort=cohort,
+        state="onboarding" if case == "never began" else "active",
+        agreement=None if case == "no agreement" else agreement,
+        signed_at=days(-1) if case == "signed" else None,
+    )
+    browser.sign_in(team)
+    pages = [
+        browser.get("programmes.end_cohort", id=cohort.id, move="complete"),
+        browser.get("programmes.end_participation", id=place.id),
+        browser.get("programmes.finish_participation", id=place.id),
+        browser.get("programmes.participation", id=place.id).select("form[action$=graduate]"),
+    ]
+    for page in pages:
+        assert ("It has not signed the agreement" in str(page)) is (case == "unsigned")
