@@ -12,6 +12,7 @@ from portal.members.organisations.rules.memberships import CORRECTED_WITHIN
 from portal.models import AuditEvent, Membership, MembershipPeriod, MembershipTier, TierRequest
 from portal.platform import cluster
 
+#: A change, and then its taking back.
 ACTIONS = (MemberAction.TIER_OF_MEMBER_CHANGED.value, MemberAction.TIER_CHANGE_TAKEN_BACK.value)
 
 
@@ -43,12 +44,14 @@ def tier_undone_by(request: TierRequest) -> MembershipTier | None:
     periods = request.membership.periods
     if not periods or periods[-1].tier_id == request.tier_id:
         return None
-    changed_since = select(AuditEvent.seq).where(
+    since = select(AuditEvent.action).where(
         AuditEvent.subject_type == Membership.__tablename__,
         AuditEvent.subject_id == request.membership_id,
         AuditEvent.action.in_(ACTIONS),
         AuditEvent.at > request.created_at,
     )
+    actions = tuple(db.session.scalars(since.order_by(AuditEvent.seq)))
+    is_unchanged = actions == ACTIONS * (len(actions) // 2)  # each change was taken back
     last, running = periods[-1], period_on(periods, cluster.today(now=request.created_at))
     is_other = running is not None and running.tier_id != last.tier_id
-    return last.tier if is_other or db.session.scalar(changed_since.limit(1)) else None
+    return last.tier if is_other or not is_unchanged else None

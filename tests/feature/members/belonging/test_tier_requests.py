@@ -339,3 +339,18 @@ def test_a_change_before_the_request_is_no_reason_to_warn(
     request = asked(row, NEXT, silver)
     browser.sign_in(staff)
     assert "takes its place" not in browser.get("members.tier_request", id=request.id).text
+
+
+def test_a_change_that_was_taken_back_is_no_reason_to_warn(
+    browser, make, member, asked, gold, time_machine
+):
+    row = member(YEAR)
+    request, slug = asked(row, NEXT, gold), row.organisation.slug
+    change = {"tier": str(make.MembershipTier().id)}
+    time_machine.shift(60)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.change_tier", change, slug=slug)
+    browser.send("members.take_back_tier_change", slug=slug)
+    assert "takes its place" not in browser.get("members.tier_request", id=request.id).text
+    browser.fill("members.change_tier", change, slug=slug)
+    assert "takes its place" in browser.get("members.tier_request", id=request.id).text
