@@ -49,7 +49,7 @@ def posts_per_50_members(at: AsOf) -> Reading:
     members = db.session.scalar(select(func.count(func.distinct(of_day.c.organisation_id)))) or 0
     total = sum(row.percent for row in rows)
     return Reading(
-        value=round(total * PARTICIPANTS / members) if members and rows else None,
+        value=total * PARTICIPANTS // members if members and rows else None,
         numbers={"posts": total / 100, "members": members},
         counted=post_rows(rows),
     )
@@ -70,7 +70,7 @@ def training_days(at: AsOf) -> Reading:
     had = [row for row in trainings if row.post.holder in people]
     half_days = sum(row.half_days for row in had)
     return Reading(
-        value=round(half_days * 50_00 / total) if total else None,
+        value=half_days * 50_00 // total if total else None,
         numbers={"days": half_days / 2, "posts": total / 100},
         counted=[
             ListedRow(name=row.title, on=row.held_on, number=row.half_days / 2) for row in had

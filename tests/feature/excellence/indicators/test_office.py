@@ -249,3 +249,15 @@ def test_a_link_is_taken_as_long_as_a_store_of_documents_makes_it(desk, make, se
     assert "begins with https://." in page.select_one("#url-error").text
     desk.fill("label.add_document", words, id=indicator.id)
     assert session.scalar(select(EvidenceDocument.url)) == url
+
+
+def test_a_value_just_below_a_threshold_is_not_rounded_up_to_it(read, desk, make, member, session):
+    for number in range(101):
+        member(f"Member {number}")
+    post = {"title": "Adviser", "from_on": date(2025, 1, 1)}
+    team = [OfficePost(person_id=make.Person().id, percent=each, **post) for each in (100, 51, 50)]
+    session.add_all(team)
+    session.commit()
+    course = {"title": "Course", "held_on": "2026-02-01", "days": "2"}
+    desk.fill("label.add_training", course, id=team[0].id)
+    assert (read("posts_per_50_members")[0], read("training_days")[0]) == (0.99, 0.99)
