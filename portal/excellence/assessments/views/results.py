@@ -3,6 +3,7 @@
 from flask import flash, redirect, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
+from flask_babel import ngettext
 
 from portal.core.wording import N_, Sentence
 from portal.excellence.assessments import policy, rules
@@ -54,12 +55,13 @@ def result(assessment: Assessment, form: EditResultForm) -> ResponseReturnValue:
 
 def name_result(tally: Tally) -> str:
     """Say whether the points are enough, and which official minimum was missed."""
+    points = ngettext("%(num)s point", "%(num)s points", tally.points)
     if tally.passes:
-        return translate(N_("%(points)s points: passed. Congratulations!"), points=tally.points)
+        return translate(N_("%(points)s: passed. Congratulations!"), points=points)
     if tally.missed:
-        text = N_("%(points)s points: not passed. The official minimum is missed in %(missed)s.")
-        return translate(text, points=tally.points, missed=", ".join(tally.missed))
-    return translate(N_("%(points)s points: not passed."), points=tally.points)
+        text = N_("%(points)s: not passed. The official minimum is missed in %(missed)s.")
+        return translate(text, points=points, missed=", ".join(tally.missed))
+    return translate(N_("%(points)s: not passed."), points=points)
 
 
 @bp.route("/<uuid:id>/recommendations", methods=["GET", "POST"])

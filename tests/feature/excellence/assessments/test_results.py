@@ -237,3 +237,8 @@ def test_a_result_is_judged_by_the_scale_and_pass_mark_of_its_set(browser, offic
         browser.fill("assessments.result", points, id=visited.id)
         assert visited.state is state
     assert "186 of 310 points" in browser.get("assessments.assessment", id=visited.id).text
+
+
+def test_one_point_is_singular(browser, office, visited):
+    browser.fill("assessments.result", report(1), id=visited.id)
+    assert "1 point: not passed." in browser.get("assessments.assessment", id=visited.id).text

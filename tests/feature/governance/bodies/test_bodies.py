@@ -469,3 +469,9 @@ def test_an_account_alone_does_not_show_who_sits_in_a_public_body(browser, make,
     for reader, reads in ((member, True), (make.Person(), False)):
         browser.sign_in(reader)
         assert ("Liv Moe" in browser.get("governance.body", slug="board").text) is reads
+
+
+def test_a_body_without_notice_is_called_by_the_same_day(office, make):
+    body = make.Body(notice_days=0)
+    for endpoint in ("governance.body", "governance.plan_meeting"):
+        assert "the same day, at the latest" in office.get(endpoint, slug=body.slug).main.text
