@@ -79,8 +79,8 @@ WRONG = {
     "purpose": N_("Line %(line)s does not say what the aid was for."),
 }  # fmt: skip
 UNCONFIRMED = N_(
-    "Not confirmed yet: %(names)s. Anybody can register an organisation here, so check who"
-    " administers these: they will read this aid. If all is right, send the list again."
+    "Not confirmed yet: %(names)s. Anybody can register an organisation here, so check who the"
+    " administrators are: they will read this aid. If all is right, send the list again."
 )
 TOO_MANY = N_("That is more than %(most)s lines. Paste them in parts.")
 SHORTENED = N_("Only the first %(most)s characters of a text are kept. Lines with more: %(lines)s.")

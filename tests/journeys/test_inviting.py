@@ -26,7 +26,7 @@ def test_from_an_invitation_to_a_second_member(db_session, make, credentials, vi
     assert invited.page.locator("[name=answer_short]").input_value() == "Sensors for fish farms"
     answer(invited, "long", "We measure oxygen where the fish are, not where the cable ends.")
     invited.go(f"/programmes/applications/{draft.id}/send")
-    invited.sees("Ask one of them: %(names)s.", names="Ragnhild Vik")
+    invited.sees("Ask %(names)s.", names="Ragnhild Vik")
 
     administrator.go("/organisations/tind-sensor/people")
     administrator.sees("Jonas Moe")

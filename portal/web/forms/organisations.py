@@ -1,6 +1,6 @@
 """The field by which staff and those who lead a body name an organisation."""
 
-from flask_babel import gettext
+from flask_babel import gettext, ngettext
 from flask_babel import lazy_gettext as _
 from wtforms.validators import InputRequired, Optional, ValidationError
 
@@ -38,6 +38,11 @@ class OrganisationField(Trimmed):
             message = gettext("We know no organisation “%(typed)s”. Check the number or the name.",
                      typed=self.data[:SHOWN])  # fmt: skip
             if names := similar_names(self.data, actor=current_actor()):
-                ask = gettext("Did you mean one of these: %(names)s?", names=", ".join(names))
+                ask = ngettext(
+                    "Did you mean %(names)s?",
+                    "Did you mean one of these: %(names)s?",
+                    len(names),
+                    names=", ".join(names),
+                )
                 message = f"{message} {ask}"
             raise ValidationError(str(message))

@@ -62,6 +62,7 @@ def test_a_list_names_unconfirmed_companies_before_it_is_entered(browser, sessio
     answers = {"scheme": "small", "lines": "Alfa;1.3.2025;500;EUR;;Desk"}
     page = browser.fill("aid.enter_list", answers, expect=422)
     assert "Not confirmed yet: Alfa." in page.text
+    assert "administers these" not in page.text
     answers["unconfirmed"] = page.select_one("[name=unconfirmed]")["value"]
     other = answers | {"lines": "Beta;1.3.2025;500;EUR;;Desk"}
     assert "Not confirmed yet: Beta." in browser.send("aid.enter_list", other, expect=422).text

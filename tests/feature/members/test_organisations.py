@@ -307,7 +307,7 @@ def test_colleagues_find_their_company_and_read_who_changes_its_page(browser, ma
     make.colleague(firm, name="Ingrid Lie")
     browser.sign_in(make.colleague(firm, "member"))
     assert browser.get("site.desk").select_one("main a[href='/organisations/nordlys']")
-    told = "These people can change this page: Ingrid Lie."
+    told = "Ingrid Lie can change this page."
     assert told in browser.get("members.organisation", slug=firm.slug).text
 
 

@@ -272,7 +272,7 @@ def test_who_came_without_an_application_signs_before_it_begins(
     browser.sign_in(make.colleague(company, "member"))
     page = browser.get("programmes.participation", id=place.id)
     assert page.select_one("main .status").text.strip() == "Starting"
-    assert f"These can sign it: {founder.name}." in page.text
+    assert f"{founder.name} can sign it." in page.text
     assert not page.select("a[href$=sign]")
     browser.sign_in(founder)
     assert "Sign the agreement for “" in browser.get("site.desk").text

@@ -170,7 +170,7 @@ def test_what_changed_since_it_was_read_is_not_sent_unread(
 def test_a_member_fills_in_and_a_representative_sends(browser, make, complete, company):
     browser.sign_in(make.colleague(company, "member"))
     page = browser.get("programmes.send", id=complete.id)
-    assert "Ask one of them: Kari Nes." in page.text
+    assert "Ask Kari Nes." in page.text
     assert not page.select("main form")
     browser.send("programmes.send", {"confirm": "y"}, id=complete.id, expect=403)
     assert complete.state is ApplicationState.DRAFT

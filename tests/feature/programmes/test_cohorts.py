@@ -320,7 +320,7 @@ def test_staff_take_a_company_in_without_an_application(browser, session, make, 
     nearly = {"organisation": "Ravn Interaktiv", "reason": "x"}
     page = browser.fill("programmes.admit", nearly, id=cohort.id, expect=422)
     told = page.select_one("#organisation-error").text
-    assert "Did you mean one of these: Ravn Interactive?" in told
+    assert "Did you mean Ravn Interactive?" in told
     answers = {"organisation": "ravn interactive", "reason": "Moved from the autumn cohort."}
     browser.fill("programmes.admit", answers, id=cohort.id)
     made = session.scalar(select(Participation))
