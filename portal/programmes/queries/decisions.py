@@ -125,6 +125,8 @@ class ApprovedDecisions:
     decisions: Sequence[ApplicationDecision]
     placed: Sequence[ApplicationDecision] = ()
     offered: Sequence[ApplicationDecision] = ()
+    #: Those about an application that does not meet all terms of the call.
+    ineligible: Sequence[ApplicationDecision] = ()
 
     @property
     def offered_to(self) -> Sequence[Organisation]:
@@ -158,12 +160,16 @@ def approved_decisions(id: UUID, *, actor: Actor) -> ApprovedDecisions:
         ApplicationDecision.application.has(Application.organisation_id.in_(companies))
         for companies in (in_cohort, select_offered_companies(call.cohort_id))
     )
-    rows = db.session.execute(decisions.add_columns(is_placed, is_offered)).all()
+    unmet = select(EligibilityCheck.application_id).where(
+        EligibilityCheck.application_id == ApplicationDecision.application_id, ~EligibilityCheck.met
+    )
+    rows = db.session.execute(decisions.add_columns(is_placed, is_offered, unmet.exists())).all()
     return ApprovedDecisions(
         call,
-        [decision for decision, _placed, _offered in rows],
-        placed=[decision for decision, placed, _offered in rows if placed],
-        offered=[decision for decision, _placed, offered in rows if offered],
+        [decision for decision, _placed, _offered, _fails in rows],
+        placed=[decision for decision, placed, _offered, _fails in rows if placed],
+        offered=[decision for decision, _placed, offered, _fails in rows if offered],
+        ineligible=[decision for decision, _placed, _offered, fails in rows if fails],
     )
 
 

@@ -249,3 +249,17 @@ def test_a_term_found_unmet_after_an_offer_was_prepared_is_shown(
         for endpoint, id in pages.items():
             text = browser.get(endpoint, id=id).text
             assert ("It does not meet 1 term of this call." in text) == (answer == "no")
+
+
+def test_an_unmet_term_is_shown_where_many_decisions_are_published(
+    browser, session, in_review, team, colleague
+):
+    browser.sign_in(team)
+    offer = {"outcome": "offer", "feedback": "You convinced us."}
+    browser.fill("programmes.prepare_decision", offer, id=in_review.id)
+    browser.sign_in(colleague)
+    browser.fill("programmes.approve_decision", id=session.scalar(select(ApplicationDecision.id)))
+    for answer in ("yes", "no"):
+        tick(browser, in_review, "yes", answer)
+        [row] = browser.get("programmes.publish_decisions", id=in_review.call_id).select("tbody tr")
+        assert ("does not meet all terms" in row.text) == (answer == "no")
