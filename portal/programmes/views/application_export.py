@@ -9,7 +9,7 @@ from flask_babel import gettext as _
 
 from portal.models import Criterion, Question, QuestionKind, ResultRow
 from portal.platform.language import localized_text
-from portal.programmes.rules.answer_values import is_day, is_phone
+from portal.programmes.rules.answer_values import currency_of, is_day, is_phone
 from portal.web.exports import PhoneNumber
 
 #: What a cell says when there is no answer in it, the same in every language.
@@ -140,7 +140,13 @@ def answer_cell(row: ResultRow, versions: Mapping[UUID, Question], *, base: str)
     if question is None or question.key not in row.answers:
         return NOT_ASKED
     value = row.answers[question.key]
-    return NOT_ANSWERED if value in (None, "", []) else value_cell(question, value, base=base)
+    if value in (None, "", []):
+        return NOT_ANSWERED
+    newest = next(iter(versions.values()))  # its unit heads the column
+    is_same_unit = (currency_of(question) or question.unit) == (currency_of(newest) or newest.unit)
+    if question.unit and not is_same_unit:
+        return f"{value} {question.unit}"
+    return value_cell(question, value, base=base)
 
 
 def value_cell(question: Question, value: Any, *, base: str) -> object:

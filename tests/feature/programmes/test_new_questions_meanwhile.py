@@ -7,6 +7,7 @@ from portal.models import ApplicationRevision, ApplicationState, Question
 from tests.factories.programmes import CHOICES
 from tests.support.browser import data_to_submit
 from tests.support.drafts import saved_answers
+from tests.support.spreadsheets import read_csv
 
 KARI = {"name": "Kari", "role": "CEO"}
 
@@ -124,3 +125,21 @@ def test_blind_reviewers_read_what_was_last_opened_to_them(
     review = make.Review(reviewer=make.Reviewer(stage=stage), application=draft, revision=sent)
     browser.sign_in(review.reviewer.person)
     assert ("Zebrafisk" in browser.get("programmes.review", id=review.id).text) is is_open
+
+
+@pytest.mark.parametrize(
+    ("asked", "unit", "cell"),
+    [("months", "years", "18 months"), ("NOK", "kr", 18), ("", "years", 18)],
+)
+def test_a_number_is_downloaded_in_the_unit_that_it_was_asked_in(
+    browser, session, draft, staff, publish, asked, unit, cell
+):
+    newest(session, "number").unit = asked
+    session.commit()
+    answers = {"answer_number": "18", "answer_short": "Subtitles", "answer_rows": ["Kari", "CEO"]}
+    browser.send("programmes.section", open_page(browser, draft) | answers, id=draft.id, position=1)
+    browser.fill("programmes.send", {"confirm": True}, id=draft.id)
+    publish("number", {"unit": unit})
+    staff.get("programmes.export_applications", id=draft.call_id, kind="csv")
+    [row] = read_csv(staff.response.data)
+    assert row[f"What about number? ({unit})"] == cell
