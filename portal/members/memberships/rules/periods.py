@@ -32,6 +32,14 @@ def period_on(periods: Sequence[MembershipPeriod], day: date) -> MembershipPerio
     return max(begun, key=lambda period: period.from_on, default=None)
 
 
+def shown_period(
+    periods: Sequence[MembershipPeriod], day: date, *, ends_on: date | None
+) -> MembershipPeriod | None:
+    """Return the period of a day, or else the first. One after the membership's end never began."""
+    before_end = [period for period in periods if ends_on is None or period.from_on < ends_on]
+    return period_on(before_end, day) or next(iter(periods), None)
+
+
 def year_around(periods: Sequence[MembershipPeriod], day: date) -> Window:
     """Return the year of membership that a day belongs to, whose parts count as one.
 

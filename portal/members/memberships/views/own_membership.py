@@ -103,7 +103,7 @@ def kind(row: Membership, *, status: MembershipStatus | None) -> dict[str, objec
     today = cluster.today(now=request_time())
     begins_on = periods.next_start(row.periods, today)
     day = begins_on if begins_on and status is MembershipStatus.UPCOMING else today
-    current = periods.period_on(row.periods, day) or next(iter(row.periods), None)
+    current = periods.shown_period(row.periods, day, ends_on=row.ends_on)
     return {
         "begins_on": begins_on,
         "current": current,

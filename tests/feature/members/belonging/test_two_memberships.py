@@ -220,3 +220,15 @@ def test_an_applicant_is_not_merged_with_a_member_before_its_answer(
     merge_organisations(app, session, make, applicant, fjord)
     session.expire_all()
     assert (row.state, fjord.merged_into_id) == ("submitted", applicant.id)
+
+
+def test_one_that_is_over_has_not_the_kind_of_a_year_that_never_began(
+    browser, make, fjord, gold, time_machine
+):
+    year = {"from_on": date(2027, 1, 1), "to_on": date(2028, 1, 1)}
+    make.MembershipPeriod(membership=gold, tier=make.MembershipTier(name_en="Silver"), **year)
+    time_machine.move_to("2027-01-01T09:00:00+01:00", tick=True)
+    browser.sign_in(make.staff("membership"))
+    kind, text = shown(browser, fjord)
+    assert "The membership is over" in text
+    assert kind == "Gold"
