@@ -461,3 +461,11 @@ def test_who_asks_for_a_correction_takes_their_approval_back(browser, session, s
     approve(browser, per, sent)
     browser.fill("governance.ask_correction", {"correction": "I objected."}, id=sent.id)
     assert session.scalars(select(MeetingAttendance.approved_number)).all() == [None] * 3
+
+
+def test_sending_them_warns_of_every_item_that_was_not_decided(browser, make, past_meeting, kari):
+    past_meeting.items[0].minutes_text = "All agreed."
+    make.AgendaItem(meeting=past_meeting, title="A lease", position=10**6, minutes_text="Agreed.")
+    browser.sign_in(kari)
+    page = browser.get("governance.meeting", id=past_meeting.id)
+    assert "A loan; A lease. Send the minutes without that?" in str(page)
