@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from portal.core import clock
 from portal.extensions import db
-from portal.platform import exchange_rates, jobs, repeats
+from portal.platform import cluster, exchange_rates, jobs, repeats
 from portal.platform.database import transaction
 from portal.registers import rates, sources
 from portal.registers.client import NotRegistered, Register, RegisterUnavailable
@@ -16,7 +16,7 @@ from portal.registers.rates import QuotedRate
 CURRENCIES = ("EUR", "USD", "GBP", "SEK", "DKK")
 #: The bank tells the rates of a day in its afternoon, so it is asked several times a day.
 FRESH = timedelta(hours=3)
-#: Aid counts for three years, and what is entered of it may be in kroner.
+#: Earlier aid may be in kroner, so rates go back a year more than aid counts, and at least so far.
 HISTORY = timedelta(days=4 * 365)
 
 log = logging.getLogger("portal.registers")
@@ -47,10 +47,11 @@ def missing_rates(bank: Register, currency: str) -> Sequence[QuotedRate]:
     """Ask for the rates since the last known, at first for the years that earlier aid is from."""
     today = clock.now().date()
     with transaction(writing=False):
-        begun = exchange_rates.has_rates_since(currency, HISTORY - timedelta(days=60))
+        history = max(HISTORY, timedelta(days=(cluster.aid_years() + 1) * 365))
+        begun = exchange_rates.has_rates_since(currency, history - timedelta(days=60))
         last = exchange_rates.last_day_of_bank(currency)
     if not begun:
-        return rates.rates_since(bank, currency, today - HISTORY)
+        return rates.rates_since(bank, currency, today - history)
     if last and last < today - timedelta(days=1):  # the days between may have had rates
         return rates.rates_since(bank, currency, last)
     return [rates.latest_rate(bank, currency)]

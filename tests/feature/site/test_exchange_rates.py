@@ -107,3 +107,21 @@ def test_the_rates_of_days_on_which_no_worker_ran_are_fetched_later(
     work()
     with app.app_context():
         assert [exchange_rates.rate_on("EUR", day).quoted_on for day in days] == days
+
+
+def test_the_rates_go_back_as_far_as_aid_counts(app, make, open_registers, work, time_machine):
+    days = [FRIDAY - timedelta(days=number) for number in (3650, 1450, 0)]
+
+    def bank(question):
+        since = date.fromisoformat(question.get("startPeriod", str(FRIDAY)))
+        first, *others = (quoted("EUR", "11.5", on=day) for day in days if day >= since)
+        return first + b"".join(each.partition(b"\n")[2] for each in others)
+
+    open_registers.bodies["/EXR/B.EUR.NOK.SP"] = bank
+    time_machine.move_to(f"{FRIDAY}T17:00:00+01:00", tick=False)
+    work()
+    make.AidScheme(years=10)
+    time_machine.shift(timedelta(hours=4))
+    work()
+    with app.app_context():
+        assert exchange_rates.rate_on("EUR", days[0]).quoted_on == days[0]
