@@ -8,6 +8,8 @@ from portal.models import Cohort, CohortState, Offer
 
 #: How long before its end people are reminded of an offer, the first rule being the nearest.
 OFFER_REMINDERS = (("offer-day", timedelta(days=1)), ("offer-days", timedelta(days=4)))
+#: A reminder that is due within this time of the offer itself is left out.
+TOO_SOON = timedelta(hours=12)
 NOON = time(12)
 #: The states of a cohort that takes nobody any more.
 OVER = (CohortState.COMPLETED, CohortState.CANCELLED)
@@ -87,6 +89,6 @@ def offer_reminder_of(offer: Offer, *, now: datetime) -> str | None:
     if left <= timedelta(0):
         return None
     name = next((name for name, before in OFFER_REMINDERS if left <= before), None)
-    if name and offer.offered_at < offer.expires_at - dict(OFFER_REMINDERS)[name]:
+    if name and offer.offered_at + TOO_SOON < offer.expires_at - dict(OFFER_REMINDERS)[name]:
         return name
     return None

@@ -74,6 +74,13 @@ def test_which_reminder_of_an_offer_is_due(left, days_open, name):
     assert offer_rules.offer_reminder_of(offer, now=ENDS - left) == name
 
 
+@pytest.mark.parametrize("days", [1, 4])
+def test_an_offer_made_just_before_noon_is_not_reminded_of_at_noon(days):
+    made = ENDS.replace(hour=11, minute=55)
+    offer = Thing(offered_at=made, expires_at=offer_rules.answer_until(made, days, "UTC"))
+    assert offer_rules.offer_reminder_of(offer, now=made + timedelta(minutes=10)) is None
+
+
 @pytest.mark.parametrize("state", ApplicationState)
 def test_only_what_is_in_assessment_is_decided_on(state):
     refused = decision_rules.not_assessed(Thing(state=state)) is not None
