@@ -296,3 +296,15 @@ def test_sessions_come_and_go_with_the_role_that_binds_the_company(
     entries = select(OutgoingMail.calendar).filter_by(recipient=per.email).order_by(OutgoingMail.id)
     methods = [Calendar.from_ical(each)["METHOD"] for each in session.scalars(entries) if each]
     assert methods == ["REQUEST", "CANCEL"]
+
+
+def test_a_session_from_lunch_to_lunch_is_shown_until_it_ends(
+    browser, make, cohort, place, founder
+):
+    make.CohortSession(cohort=cohort, title="Lunch to lunch", starts_at=days(-0.8), minutes=1440)
+    make.CohortSession(cohort=cohort, title="Over by now", starts_at=days(-0.8))
+    browser.sign_in(founder)
+    for page, id in (("programmes.cohort", cohort.id), ("programmes.participation", place.id)):
+        text = browser.get(page, id=id).text
+        assert "Lunch to lunch" in text
+        assert "Over by now" not in text
