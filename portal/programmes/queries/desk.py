@@ -268,6 +268,7 @@ def own_participations(actor: Actor) -> Sequence[ResultRow]:
     `to_settle` says that one has not begun, and that its programme asks for something first.
     """
     is_new = Participation.state == ParticipationState.ONBOARDING
+    acting_id = actor.acting.organisation_id if actor.acting else None
     has_requirements = exists().where(StartRequirement.programme_id == Cohort.programme_id)
     milestones = select(func.count()).where(Milestone.participation_id == Participation.id)
     total = milestones.where(Milestone.state != MilestoneState.DROPPED)
@@ -286,7 +287,7 @@ def own_participations(actor: Actor) -> Sequence[ResultRow]:
             Organisation.display_name,
             (is_new & has_requirements).label("to_settle"),
         )
-        .order_by(Participation.organisation_id != actor.acting_id, Cohort.starts_on.desc())
+        .order_by(Participation.organisation_id != acting_id, Cohort.starts_on.desc())
         .limit(MOST_PLACES)
     )  # fmt: skip
     return db.session.execute(statement).all()

@@ -268,12 +268,13 @@ def sessions_between(
 
 def own_participations(actor: Actor) -> Sequence[Participation]:
     """Return where somebody's companies take part now, that for which they act first."""
+    acting_id = actor.acting.organisation_id if actor.acting else None
     statement = (
         select(Participation)
         .where(Participation.organisation_id.in_(actor.organisation_ids))
         .where(Participation.state.in_(PRESENT))
         .options(joinedload(Participation.organisation), joinedload(Participation.cohort))
-        .order_by(Participation.organisation_id != actor.acting_id, Participation.joined_on.desc())
+        .order_by(Participation.organisation_id != acting_id, Participation.joined_on.desc())
     )
     return db.session.scalars(statement.limit(20)).all()
 
