@@ -4,6 +4,7 @@ from flask import flash, redirect, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
+from portal.aid.queries import ledger as aid_queries
 from portal.models import Cohort, Participation
 from portal.programmes import policy
 from portal.programmes.forms.support import (
@@ -105,7 +106,8 @@ def grant_more(use: PlaceUse, form: MoreHoursForm) -> ResponseReturnValue:
     """Ask how many hours or months to grant beyond those of a place, and grant them."""
     if not form.accepted:
         unsigned = without_signature(use.participation, now=request_time())
-        return form.page("programmes/support/more.html", use=use, unsigned=unsigned)
+        scheme = aid_queries.scheme(use.lines[0].scheme) if use.lines else None
+        return form.page("programmes/support/more.html", use=use, unsigned=unsigned, scheme=scheme)
     actor, now = current_actor(), request_time()
     service.grant_more(use, form.number.data, key=form.key.data, actor=actor, now=now)
     flash_written_to(use.participation.organisation_id, _("Granted, and the company is told."))

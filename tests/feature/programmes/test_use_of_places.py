@@ -410,3 +410,9 @@ def test_months_that_a_company_pays_in_full_are_no_aid_beyond_its_place(browser,
 def test_one_month_at_a_desk_is_in_the_singular(browser, signed):
     page = browser.get("programmes.note_desk", id=signed(("desk", 1, "small")).id)
     assert "1 month at a desk, and no use" in page.main.get_text(" ", strip=True)
+
+
+def test_staff_read_what_one_more_hour_is_worth_before_they_grant_it(browser, session, place):
+    basis = session.scalars(select(AidEntry)).one().scheme.name_en
+    page = browser.get("programmes.grant_hours", id=place.id).text.replace("\u00a0", " ")
+    assert f"Each one is NOK 1,150 of aid. Legal basis: {basis}." in page
