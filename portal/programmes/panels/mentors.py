@@ -16,7 +16,7 @@ MEET = (N_("Time with %(other)s"), N_("What about: %(topic)s"))
 MEET_ABOUT_NOTHING = (N_("Time with %(other)s"), N_("Mentor and company talk."))
 UNCONFIRMED = (
     N_("Did %(mentor)s meet the companies?"),
-    N_("Hours that a side has not confirmed: %(number)s. Ask them to say what became of these."),
+    N_("Hours that a side has not confirmed: %(number)s. Ask them to say whether they met."),
 )
 DISPUTED = (
     N_("Did %(mentor)s and %(company)s meet?"),

@@ -52,6 +52,7 @@ def dispute_hour(make, place):
         (answer_figures, "Accept what fits, or ask back."),
         (leave_aid_unused, "not use of its aid?"),
         (leave_hour_unconfirmed, "Hours that a side has not confirmed"),
+        (leave_hour_unconfirmed, "confirmed: 1. Ask them to say whether they met."),
         (dispute_hour, "The two say different things."),
     ],
 )
