@@ -97,3 +97,11 @@ def test_staff_read_that_a_place_would_end_unsigned(browser, make, team, cohort,
     ]
     for page in pages:
         assert ("It has not signed the agreement" in str(page)) is (case == "unsigned")
+
+
+def test_the_end_of_a_cohort_names_who_has_not_signed(browser, make, team, cohort):
+    agreement = make.Agreement(cohort_id=cohort.id)
+    place = make.Participation(cohort=cohort, state="active", agreement=agreement)
+    browser.sign_in(team)
+    page = browser.get("programmes.end_cohort", id=cohort.id, move="complete")
+    assert place.organisation.display_name in page.select_one("form .banner").text
