@@ -110,3 +110,10 @@ def test_an_old_form_does_not_undo_a_change(browser, cluster, session):
     browser.send(PERIODS, form | {"note_years": "3"}, expect=409)
     assert (cluster.note_years, cluster.figure_years) == (5, 15)
     assert how_many(session, AuditEvent, AuditEvent.action == "cluster.periods_changed") == 1
+
+
+def test_an_outdated_count_leads_to_the_form_for_a_new_one(browser, counted):
+    browser.fill(PERIODS, {"note_years": "2"})
+    link = browser.get("members.clearing", id=counted.id).select_one("main .banner a")
+    address, anchor = link["href"].split("#")
+    assert "Count it" in browser.open("GET", address).find(id=anchor).text
