@@ -181,9 +181,9 @@ class PeriodsForm(Edited, Form):
             NumberRange(7, 30, message=_("Write a number from 7 to 30.")),
         ],
         description=_(
-            "Companies’ figures, and the lists in reports to funders. At least 7: the first"
-            " figures are needed during a programme and for five years after it. Check what your"
-            " funders require."
+            "Companies’ figures, and the lists in reports to funders. At least 7, and six more"
+            " than your longest programme lasts: the last follow-up is compared with the start."
+            " Check what your funders require."
         ),
     )
 
