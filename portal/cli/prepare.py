@@ -87,7 +87,7 @@ def fill(settings: Settings) -> None:
     say("Preparing the database …" if new else "Bringing the database up to date …")
     schema.bring_up_to_date()
     if wants_demo:
-        say("Loading the demo …")
+        say("Loading the demo, which can take a minute or two …")
         demo.load_demo(settings)
         unfinished.unlink()
     elif index.is_missing():
