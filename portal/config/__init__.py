@@ -115,11 +115,11 @@ class Settings:
     @property
     def files_hold_data(self) -> bool:
         """Whether the instance folder or the database lies among the uploaded files."""
-        kept = [self.instance]
+        data_paths = [self.instance]
         if database := sqlite_file(self.database_url):
-            kept.append(database.resolve())
+            data_paths.append(database.resolve())
         folder = self.files_folder
-        return folder is not None and any(path.is_relative_to(folder) for path in kept)
+        return folder is not None and any(path.is_relative_to(folder) for path in data_paths)
 
     @property
     def mail_folder(self) -> Path | None:

@@ -152,7 +152,7 @@ def own_application_line(
 ) -> Callable[[DeskTask], Line]:
     """Return what points people to the application of their organisation in one state."""
 
-    def line(task: DeskTask) -> Line:
+    def make_line(task: DeskTask) -> Line:
         """Make the line of one application."""
         gaps = {"name": task.name, "day": day_of(task.at)}
         return Line(
@@ -165,7 +165,7 @@ def own_application_line(
             waits=waits,
         )
 
-    return line
+    return make_line
 
 
 def day_of(moment: datetime) -> date:
@@ -215,7 +215,7 @@ def domain_offer_line(task: DeskTask) -> Line:
 def line_for(title: str, why: str, endpoint: str, *, by: str = "id") -> Callable[[DeskTask], Line]:
     """Return what points to one thing that waits, found by its id or by the organisation’s slug."""
 
-    def line(task: DeskTask) -> Line:
+    def make_line(task: DeskTask) -> Line:
         """Make the line of one thing."""
         return Line(
             title=Sentence(title, {"name": task.name, "domain": task.name}),
@@ -225,7 +225,7 @@ def line_for(title: str, why: str, endpoint: str, *, by: str = "id") -> Callable
             since=task.at,
         )
 
-    return line
+    return make_line
 
 
 def first_step(title: str, why: str, endpoint: str) -> Callable[[DeskTask], Line]:

@@ -134,7 +134,7 @@ class Visit:
             if self.form is not None:
                 db.session.rollback()
                 store_files(self.form)  # while no transaction waits for the store
-            response, kept = retry_on_deadlock(lambda: self.act(actor))
+            response, file_keys = retry_on_deadlock(lambda: self.act(actor))
         except Exception as failure:
             if self.form is None or outages.is_unsure(failure):
                 raise
@@ -145,7 +145,7 @@ class Visit:
             return self.explain(self.form, failure)
         if self.form is not None:
             db.session.rollback()  # no transaction waits for the store
-            discard_files(self.form, but=kept)
+            discard_files(self.form, but=file_keys)
         return response
 
     @cookie_follows_rollback()
@@ -154,9 +154,9 @@ class Visit:
         response = self.answer(self.begin_writing(actor))
         if response.status_code >= 400:
             return response, ()
-        kept = kept_files(self.form) if self.form is not None else ()
+        file_keys = kept_files(self.form) if self.form is not None else ()
         db.session.commit()
-        return response, kept
+        return response, file_keys
 
     def begin_writing(self, actor: Actor | None) -> tuple[object, ...]:
         """Begin the transaction, and return the subjects as they are in it."""

@@ -286,8 +286,8 @@ def correct(
 
 def correct_reference(registration: Registration, reference: str) -> None:
     """Replace a purchase reference; it is emptied only where no ticket asks for one."""
-    asked = any(each.ticket.needs_purchase_reference for each in registration.delegates)
-    if asked and registration.purchase_reference:
+    needs_reference = any(each.ticket.needs_purchase_reference for each in registration.delegates)
+    if needs_reference and registration.purchase_reference:
         registrations.require_reference(reference)
     registration.purchase_reference = reference
 

@@ -153,8 +153,8 @@ def substitute(delegate: Delegate, form: SubstituteForm) -> ResponseReturnValue:
             return redirect_with_message(delegate.id, _("Saved."))
         unreached = sorted({*former, *holder_not_reached(delegate, for_staff=for_staff, now=now)})
         warn_of_unreached(unreached)
-        told = _("The place is %(name)s’s now. Both are told.", name=new.name)
-        return redirect_with_message(delegate.id, _("Saved.") if unreached else told)
+        message = _("The place is %(name)s’s now. Both are told.", name=new.name)
+        return redirect_with_message(delegate.id, _("Saved.") if unreached else message)
     return about(form, delegate, "substitute", fits=delegate.state is DelegateState.CONFIRMED)
 
 
@@ -234,8 +234,8 @@ def reject(delegate: Delegate, form: ReasonForm) -> ResponseReturnValue:
 def offer(delegate: Delegate) -> ResponseReturnValue:
     """Offer a free place to whoever is next."""
     waiting_list.offer_place(delegate, actor=current_actor(), now=request_time())
-    told = _("The place is offered, and they are told until when it is held.")
-    return redirect_after_letter(delegate.id, told)
+    message = _("The place is offered, and they are told until when it is held.")
+    return redirect_after_letter(delegate.id, message)
 
 
 @bp.route("/delegates/<uuid:id>/cancel", methods=["GET", "POST"])

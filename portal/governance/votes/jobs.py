@@ -20,12 +20,12 @@ def open_and_close() -> None:
     with transaction(writing=False):
         due = queries.ballots_to_turn(now=now)
 
-    def turn(id: UUID) -> None:
+    def update_ballot(id: UUID) -> None:
         ballot = db.session.get_one(Ballot, id)
         lock(ballot)
         note_times(ballot, now=now)
 
-    jobs.for_each(due, turn)
+    jobs.for_each(due, update_ballot)
 
 
 @jobs.job("ballots.write", every=timedelta(minutes=10))

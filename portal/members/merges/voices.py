@@ -41,14 +41,14 @@ def select_lapsing(survivor: Mergeable, duplicate: Mergeable, *, now: datetime) 
     """
     answered = Response.consultation_id.in_(select_answered(duplicate, now=now))
     if isinstance(survivor, Organisation) and isinstance(duplicate, Organisation):
-        asked = Response.consultation_id.in_(select_asked(survivor, now=now))
-        lapses = and_(Response.organisation_id == duplicate.id, asked)
+        is_consulted = Response.consultation_id.in_(select_asked(survivor, now=now))
+        lapses = and_(Response.organisation_id == duplicate.id, is_consulted)
         if not have_own_numbers(survivor, duplicate):
             lapses |= and_(Response.organisation_id == survivor.id, answered)
     else:
-        asked = Response.consultation_id.in_(select_asked(duplicate, now=now))
+        is_consulted = Response.consultation_id.in_(select_asked(duplicate, now=now))
         lapses = or_(
-            and_(Response.person_id == duplicate.id, asked),
+            and_(Response.person_id == duplicate.id, is_consulted),
             and_(Response.person_id == survivor.id, answered),
         )
     return select(Response.id).where(lapses, Response.sent_at.is_(None))

@@ -124,11 +124,11 @@ def questions_of(section: Section, current: QuestionnaireSection) -> list[Questi
 
     A table stays as it was shown: its cells are sent by position.
     """
-    asked, visible = {q.key: q for q in current.questionnaire.questions}, set(current.questions)
+    by_key, visible = {q.key: q for q in current.questionnaire.questions}, set(current.questions)
     return [
-        each if each.kind is QuestionKind.ROWS else asked[each.key]
+        each if each.kind is QuestionKind.ROWS else by_key[each.key]
         for each in section.questions
-        if each in visible or (was_shown(each) and each.key in asked)
+        if each in visible or (was_shown(each) and each.key in by_key)
     ]
 
 

@@ -91,11 +91,13 @@ def pool(stage: CallStage) -> Pool:
     ]:
         barred[application_id].add(reviewer_id)
     ready = readers(stage, Counter(row.reviewer_id for row in counted))
-    given = [(row.application_id, row.reviewer_id) for row in counted if not row.unscored]
-    lacking = needs(stage, Counter(application_id for application_id, _reviewer in given), barred)
+    assignments = [(row.application_id, row.reviewer_id) for row in counted if not row.unscored]
+    lacking = needs(
+        stage, Counter(application_id for application_id, _reviewer in assignments), barred
+    )
     return Pool(
         readers=ready,
-        needs=less_given_from_trade(lacking, ready, given),
+        needs=less_given_from_trade(lacking, ready, assignments),
         ties=ties,
         left={(row.application_id, row.reviewer_id): row.id for row in reviews if row.was_left},
         application_ids={row.application_id for row in counted} | {each.id for each in lacking},

@@ -125,7 +125,7 @@ def came_to_nothing(scope: Scope, *, until: date) -> ColumnElement[bool]:
 
     It has no answer after its start, or an earlier place has the enclosing figure of those months.
     """
-    told = exists().where(
+    has_later_answer = exists().where(
         Told.participation_id == Participation.id,
         Told.moment != FigureMoment.START,
         Told.answered_at.is_not(None),
@@ -139,17 +139,17 @@ def came_to_nothing(scope: Scope, *, until: date) -> ColumnElement[bool]:
         Told.as_of.between(Participation.left_on, until),
     )
     is_cancelled = Participation.cohort.has(Cohort.state == CohortState.CANCELLED)
-    return and_(is_cancelled, ~told | overtaken)
+    return and_(is_cancelled, ~has_later_answer | overtaken)
 
 
 def day_of_start() -> ColumnElement[date]:
     """Select the day of a place's first figures, or its first day where they were not asked."""
-    asked = select(func.max(Start.as_of)).where(
+    day = select(func.max(Start.as_of)).where(
         Start.participation_id == Participation.id,
         Start.moment == FigureMoment.START,
         ~is_withdrawn(Start),
     )
-    return func.coalesce(asked.correlate(Participation).scalar_subquery(), first_day_in_cohort())
+    return func.coalesce(day.correlate(Participation).scalar_subquery(), first_day_in_cohort())
 
 
 def select_comparable_requests(scope: Scope, company: FromClause, *, until: date) -> Select[UUID]:
@@ -222,10 +222,10 @@ def select_first_and_last(
     figure adds up. What a participant tells at its end or afterwards is no start to compare with.
     """
     company = select_companies(scope, actor=actor)
-    asked = exists().where(
+    has_figure = exists().where(
         requested_figure.c.request_id == FigureRequest.id, requested_figure.c.figure_id == Figure.id
     )
-    asks_for_figure = asked.correlate_except(requested_figure)
+    asks_for_figure = has_figure.correlate_except(requested_figure)
     is_sold = and_(FigureRequest.fate == CompanyFate.SOLD, Figure.total == FigureTotal.LATEST)
     is_sold &= FigureRequest.answered_at.is_not(None)  # a copy would hide the figure told with it
     answers_it = or_(FigureRequest.fate == CompanyFate.CLOSED, is_sold, asks_for_figure)

@@ -63,8 +63,8 @@ def question(id: UUID, *, actor: Actor) -> Question:
 
 def shown_form(call: Call, *, actor: Actor, now: datetime) -> FormVersion | None:
     """Return the newest questions of a call; once it has closed, those that were asked."""
-    asked = newest_form(call, actor=actor, published=True) if call_closed(call, now=now) else None
-    return asked or newest_form(call, actor=actor)
+    form = newest_form(call, actor=actor, published=True) if call_closed(call, now=now) else None
+    return form or newest_form(call, actor=actor)
 
 
 def newest_form(call: Call, *, actor: Actor | None, published: bool = False) -> FormVersion | None:

@@ -160,8 +160,8 @@ def withdraw(application: Application, *, reason: str = "", actor: Actor, now: d
     if sent:
         team = responsible_staff(application.call, about=application, now=now)
         if had_place:  # those who run the cohort are told that it has left
-            told = responsible_staff(application.call.cohort, now=now)
-            team = [person for person in team if person not in told]
+            cohort_staff = responsible_staff(application.call.cohort, now=now)
+            team = [person for person in team if person not in cohort_staff]
         people = queries.applicants_to_notify(application, now=now)
         mail.queue(
             *letters.withdrawal_receipt(application, people, had_place=had_place),

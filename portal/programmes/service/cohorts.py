@@ -327,8 +327,8 @@ def take_out(
         raise NotAllowed
     lock(participation)
     queries.lock_cohort(participation.cohort_id)  # before its requests, as whoever edits it
-    asked = select(FigureRequest).where(FigureRequest.participation_id == participation.id)
-    requests = db.session.scalars(asked.order_by(FigureRequest.id).with_for_update()).all()
+    query = select(FigureRequest).where(FigureRequest.participation_id == participation.id)
+    requests = db.session.scalars(query.order_by(FigureRequest.id).with_for_update()).all()
     if not queries.is_untouched(participation):
         raise Refused(TOO_LATE)
     participation.reason = reason

@@ -81,8 +81,8 @@ def copy_answers(earlier: Application, application: Application) -> None:
 def take_files_back(application: Application) -> None:
     """Give an application the files that it was sent with, which `copy_answers` may have moved."""
     if sent := answer_queries.newest_revision(application):
-        asked = select(Question).where(Question.form_version_id == sent.form_version_id)
-        for file in answer_queries.files_in(db.session.scalars(asked), sent.answers).values():
+        questions = select(Question).where(Question.form_version_id == sent.form_version_id)
+        for file in answer_queries.files_in(db.session.scalars(questions), sent.answers).values():
             file.owner_id = application.id
 
 

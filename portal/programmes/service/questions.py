@@ -177,9 +177,9 @@ def edit_question(
     """Reword a question. Its key and the kind of its answer stay as they are."""
     require_version(question, version, theirs=field_values(question))
     require_draft(question.section.form)
-    asked = queries.as_published(question)
+    published_question = queries.as_published(question)
     reword(question, words)
-    if asked and currency_of(asked) not in ("", currency_of(question)):
+    if published_question and currency_of(published_question) not in ("", currency_of(question)):
         is_amount = question.kind is QuestionKind.AMOUNT
         raise Mistake("currency" if is_amount else "unit", CURRENCY_STAYS)
     form, action = question.section.form, ProgrammeAction.QUESTION_EDITED

@@ -111,10 +111,10 @@ def remove_stage(stage: CallStage, *, actor: Actor, now: datetime) -> None:
     """Drop a stage that no application has reached, with its criteria and its times for talks."""
     require_planned(stage.call)
     require_unreached(stage)
-    asked = reviewers(stage)
-    if any(each.state in {ReviewerState.INVITED, ReviewerState.READY} for each in asked):
+    stage_reviewers = reviewers(stage)
+    if any(each.state in {ReviewerState.INVITED, ReviewerState.READY} for each in stage_reviewers):
         raise Refused(STILL_ASKED)
-    for row in (*stage.criteria, *asked):
+    for row in (*stage.criteria, *stage_reviewers):
         db.session.delete(row)
     db.session.execute(delete(InterviewTime).where(InterviewTime.stage_id == stage.id))
     record_stage(stage.call, stage, actor=actor, now=now)

@@ -28,8 +28,8 @@ def end_cohort(ending: CohortEnding, form: EndCohortForm) -> ResponseReturnValue
     if form.accepted:
         unreached = queries.not_told_of_end(cohort, actor=actor, now=now)
         service.end_cohort(cohort, ending.move, form.closing_plan(), actor=actor, now=now)
-        told = _("The cohort is over, and everybody concerned is told.")
-        flash(_("Saved.") if unreached or is_for_the_record(cohort) else told, "good")
+        message = _("The cohort is over, and everybody concerned is told.")
+        flash(_("Saved.") if unreached or is_for_the_record(cohort) else message, "good")
         warn_of_companies_without_reader(unreached)
         return redirect(url_for(".manage_cohort", id=cohort.id))
     if form.ending.parts.fingerprint != ending.parts.fingerprint:  # somebody was first
@@ -68,8 +68,8 @@ def reopen_cohort(cohort: Cohort, form: ReopenCohortForm) -> ResponseReturnValue
             actor=actor,
             now=now,
         )
-        told = _("The cohort is back, and everybody concerned is told.")
-        flash(_("Saved.") if is_for_the_record(cohort) else told, "good")
+        message = _("The cohort is back, and everybody concerned is told.")
+        flash(_("Saved.") if is_for_the_record(cohort) else message, "good")
         return redirect(url_for(".manage_cohort", id=cohort.id))
     closed = rules.not_reopened(queries.last_ending(cohort), actor=actor)
     return form.page("programmes/cohorts/reopen.html", cohort=cohort, closed=closed)

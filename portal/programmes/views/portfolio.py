@@ -142,9 +142,9 @@ def remarks(
     answers: Iterable[tuple[str, Figure, queries.Value | None]], fate: CompanyFate | None
 ) -> tuple[str, str]:
     """Name the figures of a row that are from registers, and those that the sums leave out."""
-    given = [(name, figure, value) for name, figure, value in answers if value]
-    registers = [name for name, _figure, value in given if value.source is FigureSource.REGISTER]
-    void = [name for name, figure, value in given if not counts(value, figure, fate)]
+    values = [(name, figure, value) for name, figure, value in answers if value]
+    registers = [name for name, _figure, value in values if value.source is FigureSource.REGISTER]
+    void = [name for name, figure, value in values if not counts(value, figure, fate)]
     return ", ".join(registers), ", ".join(void)
 
 

@@ -42,8 +42,8 @@ function wait(event) {
 // Notes which version is on the screen: here, and in the form, which may be sent as a whole later.
 function noted(part, version) {
   part.dataset.version = version;
-  const kept = part.closest("form").elements[`${part.dataset.name}_version`];
-  if (kept) kept.value = version;
+  const versionInput = part.closest("form").elements[`${part.dataset.name}_version`];
+  if (versionInput) versionInput.value = version;
 }
 
 // Takes away what an earlier page said was wrong with an answer. A text that is too long is saved, and still wrong.
@@ -118,24 +118,24 @@ function body(part) {
 }
 
 async function take(answer, sent, response) {
-  const told = await response.json().catch(() => ({}));
+  const reply = await response.json().catch(() => ({}));
   const { status } = response;
-  if (response.ok && told.version !== undefined) {
+  if (response.ok && reply.version !== undefined) {
     answer.saved = sent;
-    noted(answer.part, told.version);
+    noted(answer.part, reply.version);
     removeErrors(answer.part);
     say(answer, "saved");
-  } else if (status === 409 && told.version !== undefined) {
-    clash(answer, told);
+  } else if (status === 409 && reply.version !== undefined) {
+    clash(answer, reply);
   } else if ([400, 401, 403].includes(status) || response.redirected) {
     say(answer, "signedOut", true);
     await renew(answer.part.closest("form"));
     answer.soon(4 * RETRY);
   } else if (status >= 500 || status === 429) {
-    say(answer, told.error ?? "offline", true);
+    say(answer, reply.error ?? "offline", true);
     answer.soon(2 * RETRY);
   } else {
-    say(answer, told.error ?? "refused", true);
+    say(answer, reply.error ?? "refused", true);
   }
 }
 

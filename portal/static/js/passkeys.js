@@ -48,12 +48,12 @@ function read(options) {
 
 function written(made) {
   const { response } = made;
-  const told = { clientDataJSON: text(response.clientDataJSON) };
+  const fields = { clientDataJSON: text(response.clientDataJSON) };
   for (const part of ["attestationObject", "authenticatorData", "signature", "userHandle"]) {
-    if (response[part]) told[part] = text(response[part]);
+    if (response[part]) fields[part] = text(response[part]);
   }
-  if (response.getTransports) told.transports = response.getTransports();
-  return { id: made.id, rawId: text(made.rawId), type: made.type, response: told, clientExtensionResults: {} };
+  if (response.getTransports) fields.transports = response.getTransports();
+  return { id: made.id, rawId: text(made.rawId), type: made.type, response: fields, clientExtensionResults: {} };
 }
 
 function bytes(words) {

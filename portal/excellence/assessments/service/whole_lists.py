@@ -23,14 +23,14 @@ def work_out(
     assessment: Assessment, *, now: datetime
 ) -> tuple[ValuesOfDay, Sequence[CopiedDocument]]:
     """Work out all values, and store the long lists behind them, before the transaction."""
-    asked = [score.indicator for score in queries.scores(assessment)]
+    assessed_indicators = [score.indicator for score in queries.scores(assessment)]
     at, values = indicators.as_of(now=now), {}
     lists: list[CopiedDocument] = []
     for key, calculation in indicators.CALCULATIONS.items():
         reading = calculation.work_out(at)
         values[key] = (reading.value, readings.as_json(reading))
         if reading.value is not None and len(reading.counted) > readings.MOST_LISTED:
-            for indicator in (each for each in asked if each.calculation == key):
+            for indicator in (each for each in assessed_indicators if each.calculation == key):
                 lists += store_list(indicator, reading.counted)
     return (at, values), lists
 

@@ -151,9 +151,9 @@ def select_corrections(meeting: BodyMeeting, *, actor: Actor) -> AnySelect:
     stepped_out = exists().where(
         Recusal.person_id == actor.id, Recusal.item.has(AgendaItem.meeting_id == meeting.id)
     )
-    asked = select_together({"seats": seats, "members": members}).subquery()
-    corrections = select(asked).where(asked.c.correction != "", ~stepped_out)
-    return corrections.order_by(asked.c.part.desc(), asked.c.id)
+    attendees = select_together({"seats": seats, "members": members}).subquery()
+    corrections = select(attendees).where(attendees.c.correction != "", ~stepped_out)
+    return corrections.order_by(attendees.c.part.desc(), attendees.c.id)
 
 
 def by_text(corrections: Iterable[tuple[str, str]]) -> Mapping[str, Sequence[str]]:

@@ -140,14 +140,14 @@ def read_resolutions(
 ) -> tuple[Mapping[str, Resolution], Mapping[UUID, MinutedFollowUp]]:
     """Return the resolutions of minutes, and who was to see to them then, in one statement."""
     ids = [UUID(id) for each in minutes.items for id in each["resolutions"]]
-    kept = {id: task for each in minutes.items for id, task in each.get("follow_ups", {}).items()}
-    is_owner = Person.id.in_([UUID(owner_id) for owner_id, _day in kept.values()])
+    tasks = {id: task for each in minutes.items for id, task in each.get("follow_ups", {}).items()}
+    is_owner = Person.id.in_([UUID(owner_id) for owner_id, _day in tasks.values()])
     query = select(Resolution, Person).outerjoin(Person, is_owner).where(Resolution.id.in_(ids))
     rows = db.session.execute(query.options(WITH_OWNER, WITH_VOTES, WITH_SUCCESSOR)).unique().all()
     people = {str(person.id): person for _row, person in rows if person}
     return {str(row.id): row for row, _person in rows}, {
         UUID(id): MinutedFollowUp(owner=people[owner_id], due_on=day and date.fromisoformat(day))
-        for id, (owner_id, day) in kept.items()
+        for id, (owner_id, day) in tasks.items()
     }
 
 

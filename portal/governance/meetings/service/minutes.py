@@ -258,10 +258,10 @@ def pending_approvers(
     Those who have left the body may approve them, and nobody waits for it unless all have left.
     Whoever has another term or role has not left.
     """
-    asked = still_seated(meeting, there, now=now)
-    if not asked and not of_members(meeting):
-        asked = [row for row in there if row.was_there and row.seat.votes]
-    return [row for row in asked if row.approved_number is None]
+    approvers = still_seated(meeting, there, now=now)
+    if not approvers and not of_members(meeting):
+        approvers = [row for row in there if row.was_there and row.seat.votes]
+    return [row for row in approvers if row.approved_number is None]
 
 
 def still_seated(
@@ -297,8 +297,8 @@ def other_readers(
         Person.id.in_(expected.difference(notified_ids))
     )
     if of_members(meeting):  # who answers for a member is asked to approve them instead
-        asked = approval.select_people_to_approve(meeting, now=now).where(Person.id.in_(expected))
-        people = people.where(Person.id.not_in(asked.with_only_columns(Person.id).correlate(None)))
+        query = approval.select_people_to_approve(meeting, now=now).where(Person.id.in_(expected))
+        people = people.where(Person.id.not_in(query.with_only_columns(Person.id).correlate(None)))
     return db.session.scalars(people.order_by(Person.id)).all()
 
 
@@ -327,8 +327,8 @@ def own_answers(
         raise Refused(NOT_WAITING)
     own = [row for row in attendances(meeting) if row.was_there and row.seat.person_id == actor.id]
     members = approval.own_members_there(meeting, actor=actor)
-    asked = {row.correction for row in own if row.correction}
-    unanswered = [row for row in members if not row.has_answered or row.correction in asked]
+    corrections = {row.correction for row in own if row.correction}
+    unanswered = [row for row in members if not row.has_answered or row.correction in corrections]
     if not own and not unanswered:
         raise Refused(ANSWERED if members else NOT_THERE)
     return [*own, *unanswered]

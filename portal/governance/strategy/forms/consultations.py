@@ -86,14 +86,14 @@ class ConsultationForm(TextsForm):
             SelectChoice(GovernanceAudience.EVERYBODY, _("Everybody")),
             SelectChoice(GovernanceAudience.BODY, _("Those who are asked")),
         ]
-        asked = subjects[0].bodies if subjects else []
-        bodies = [*strategy_queries.bodies(actor=current_actor()), *asked]
+        current_bodies = subjects[0].bodies if subjects else []
+        bodies = [*strategy_queries.bodies(actor=current_actor()), *current_bodies]
         form.offered = {body.id: body for body in bodies}
         form.bodies.choices = [
             SelectChoice(id, localized_text(body, "name")) for id, body in form.offered.items()
         ]
         if not form.is_submitted():
-            form.bodies.data = [body.id for body in asked]
+            form.bodies.data = [body.id for body in current_bodies]
         return form
 
     def validate_closes_on(self, field: DayField) -> None:

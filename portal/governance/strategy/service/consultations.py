@@ -132,8 +132,8 @@ def edit_consultation(
     """Change a consultation; one that is open can last longer and ask more people."""
     lock(consultation)
     stored_values = {name: getattr(consultation, name) for name in asdict(terms)}
-    asked = {"bodies": [body.id for body in consultation.bodies]}
-    require_version(consultation, version, theirs=stored_values | asked)
+    stored_bodies = {"bodies": [body.id for body in consultation.bodies]}
+    require_version(consultation, version, theirs=stored_values | stored_bodies)
     if reason := why_not_editable(consultation):
         raise Refused(reason)
     terms = with_assembly(terms, bodies)

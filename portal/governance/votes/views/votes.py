@@ -60,12 +60,12 @@ def name_deputy(right: VotingRight, form: DeputyForm) -> ResponseReturnValue:
     else:
         deputy = deputies.name_outsider(right, form.address.data, actor=actor, now=now)
     if ballot.secret:
-        told = _("Your deputy gets an e-mail, and votes for you in the meeting.")
+        message = _("Your deputy gets an e-mail, and votes for you in the meeting.")
     else:
-        told = _(
+        message = _(
             "Your deputy gets an e-mail. You can still vote yourself: whoever is first counts."
         )
-    flash_people_told([deputy.email], told)
+    flash_people_told([deputy.email], message)
     return redirect_to_ballot(right)
 
 

@@ -84,10 +84,10 @@ def other_kind_is_asked(run: RenewalRun) -> bool:
         RenewalLine.verdict == RenewalVerdict.RENEW,
         RenewalLine.outcome.is_(None),
     )
-    asked = select(TierRequest.id).where(
+    requests = select(TierRequest.id).where(
         TierRequest.state == TierRequestState.ASKED, in_run.exists()
     )
-    return db.session.scalar(asked.limit(1)) is not None
+    return db.session.scalar(requests.limit(1)) is not None
 
 
 def open_requests(mark: str | None, *, actor: Actor) -> PageOfRows:

@@ -85,8 +85,8 @@ def propose(
     if not policy.edits_organisation(actor, organisation):
         raise NotAllowed
     lock(organisation.id)
-    waiting, asked = open_proposal(organisation), (identity, message, actor.id)
-    if waiting and (identity_of(waiting), waiting.message, waiting.proposed_by_id) == asked:
+    waiting, proposal = open_proposal(organisation), (identity, message, actor.id)
+    if waiting and (identity_of(waiting), waiting.message, waiting.proposed_by_id) == proposal:
         return waiting
     row = replace_proposal(organisation, identity, message=message, actor=actor, now=now)
     about = About(organisation_id=organisation.id)

@@ -36,12 +36,12 @@ def remove_figures(keys: Sequence[UUID], *, now: datetime) -> None:
 
 def clear_figure_lines(keys: Sequence[UUID]) -> None:
     """Take companies out of their programmes' lists of figures, which go back to their start."""
-    asked = select(FigureRequest.organisation_id, Cohort.programme_id).where(
+    query = select(FigureRequest.organisation_id, Cohort.programme_id).where(
         FigureRequest.id.in_(keys)
     )
-    asked = asked.join(FigureRequest.participation).join(Participation.cohort).distinct()
+    query = query.join(FigureRequest.participation).join(Participation.cohort).distinct()
     companies = defaultdict(list)
-    for organisation_id, programme_id in db.session.execute(asked):
+    for organisation_id, programme_id in db.session.execute(query):
         companies[programme_id].append(organisation_id)
     reports = select(FunderReport).where(FunderReport.programme_id.in_(companies), HAS_LISTS)
     for report in db.session.scalars(reports.with_for_update()):
@@ -69,12 +69,12 @@ def without_lines(section: Mapping[str, Any], ids: Collection[str]) -> Mapping[s
     Reports of December 2026 have no shares, and lose all lines: these do not name their records.
     """
     lines = zip(section["rows"], section.get("records", ()), strict=False)
-    kept = [(row, record) for row, record in lines if record not in ids]
+    other_lines = [(row, record) for row, record in lines if record not in ids]
     numbers = [
         without_shares(each, ids) if isinstance(each.get("who"), Mapping) else each
         for each in section["numbers"]
     ]
-    rows, records = [row for row, _record in kept], [record for _row, record in kept]
+    rows, records = [row for row, _record in other_lines], [record for _row, record in other_lines]
     return {**section, "rows": rows, "records": records, "numbers": numbers}
 
 
