@@ -146,7 +146,7 @@ def names_of_people():
     }
 
 
-def told():
+def list_exported_columns():
     return {
         f"{key.class_.__tablename__}.{key.key}"
         for holding in personal_data.CATEGORIES.values()
@@ -161,7 +161,7 @@ def test_every_column_that_names_a_person_is_in_a_copy_or_says_why_not(database)
 
 
 def test_a_copy_has_what_the_table_says(database):
-    assert told() == IN_A_COPY
+    assert list_exported_columns() == IN_A_COPY
 
 
 def test_a_copy_tells_no_secret(database):

@@ -39,14 +39,14 @@ members.primary_address members.remove_address members.unsent
 """
 
 
-def told(app, mark):
+def find_marked_pages(app, mark):
     """Name the pages that bear a mark."""
     return {name for name, view in app.view_functions.items() if getattr(view, mark, False)}
 
 
 def test_these_pages_ask_again_and_no_others(database):
-    assert told(database.app, "__fresh__") == set(FRESH.split())
+    assert find_marked_pages(database.app, "__fresh__") == set(FRESH.split())
 
 
 def test_these_pages_stay_open_to_who_must_set_up_a_factor_and_no_others(database):
-    assert told(database.app, "__even_barred__") == set(EVEN_BARRED.split())
+    assert find_marked_pages(database.app, "__even_barred__") == set(EVEN_BARRED.split())

@@ -15,7 +15,7 @@ SECRETS = ("kari@firma.example", "tall spruce over slow water")
 
 
 @pytest.fixture
-def told(monkeypatch):
+def log_stream(monkeypatch):
     """Everything that the portal says meanwhile."""
     said = io.StringIO()
     handler = logging.StreamHandler(said)
@@ -28,7 +28,7 @@ def told(monkeypatch):
     logger.setLevel(level)
 
 
-def test_a_job_that_fails_tells_no_address(app, session, told, monkeypatch):
+def test_a_job_that_fails_tells_no_address(app, session, log_stream, monkeypatch):
     def refuse(email):
         raise RuntimeError(f"550 <{email}> unknown")
 
@@ -37,12 +37,12 @@ def test_a_job_that_fails_tells_no_address(app, session, told, monkeypatch):
         with transaction():
             jobs.enqueue("refuse", {"email": SECRETS[0]})
         jobs.drain()
-    assert "RuntimeError" in told.getvalue()
-    assert SECRETS[0] not in told.getvalue()
+    assert "RuntimeError" in log_stream.getvalue()
+    assert SECRETS[0] not in log_stream.getvalue()
 
 
 def test_a_page_that_fails_in_the_database_tells_nothing_of_what_was_sent(
-    app, browser, make, told, monkeypatch
+    app, browser, make, log_stream, monkeypatch
 ):
     def break_down(*_given, **_more):
         values = {"name": SECRETS[1], "email": SECRETS[0]}
@@ -53,5 +53,5 @@ def test_a_page_that_fails_in_the_database_tells_nothing_of_what_was_sent(
     page = browser.fill("members.sign_up", answers, expect={500, 503})
     assert "nothing_such" not in page.text
     for secret in SECRETS:
-        assert secret not in told.getvalue()
-    assert "level" in told.getvalue()
+        assert secret not in log_stream.getvalue()
+    assert "level" in log_stream.getvalue()

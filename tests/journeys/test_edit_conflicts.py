@@ -45,10 +45,10 @@ def test_two_browsers_that_save_by_themselves_keep_both_texts(db_session, draft,
         asked = second.locator(".theirs")
         other.says(asked, THEIRS)
         other.says(asked, MINE)
-        assert kept(db_session) == THEIRS
+        assert stored_answer(db_session) == THEIRS
         other.button("Keep both, one after the other").click()
         other.says(status(other), "Saved a moment ago.")
-        assert kept(db_session) == f"{THEIRS}\n\n{MINE}"
+        assert stored_answer(db_session) == f"{THEIRS}\n\n{MINE}"
         other.says(second.locator("#answer_long-count"), "13")
         other.press("Save and go on")
         first.reload()
@@ -66,7 +66,7 @@ def test_who_does_not_choose_and_goes_on_is_asked_again(db_session, draft, visit
         other.sees("Somebody else saved this while you were writing")
         other.sees(THEIRS)
         assert second.locator("[name=answer_long]").input_value() == MINE
-        assert kept(db_session) == THEIRS
+        assert stored_answer(db_session) == THEIRS
 
 
 def test_a_browser_without_script_is_shown_both_texts(db_session, draft, visitors):
@@ -80,12 +80,12 @@ def test_a_browser_without_script_is_shown_both_texts(db_session, draft, visitor
         other.sees("Somebody else saved this while you were writing")
         other.sees(THEIRS)
         assert second.locator("[name=answer_long]").input_value() == MINE
-        assert kept(db_session) == THEIRS
+        assert stored_answer(db_session) == THEIRS
         second.locator("[name=answer_long]").fill(f"{THEIRS} {MINE}")
         other.press("Save and go on")
         assert "/send" in second.url
-        assert kept(db_session) == f"{THEIRS} {MINE}"
-        assert kept(db_session, "short") == "Wind"
+        assert stored_answer(db_session) == f"{THEIRS} {MINE}"
+        assert stored_answer(db_session, "short") == "Wind"
 
 
 def test_a_browser_with_script_is_shown_what_one_without_sent(db_session, draft, visitors):
@@ -99,8 +99,8 @@ def test_a_browser_with_script_is_shown_what_one_without_sent(db_session, draft,
         one.button("Keep theirs").click()
         one.says(status(one), "Saved a moment ago.")
         assert first.locator("[name=answer_long]").input_value() == MINE
-        assert kept(db_session) == MINE
-        assert kept(db_session, "multiple") == ["no"]
+        assert stored_answer(db_session) == MINE
+        assert stored_answer(db_session, "multiple") == ["no"]
 
 
 def write(visitor, text):
@@ -113,7 +113,7 @@ def status(visitor):
     return visitor.page.locator("[data-name=answer_long]").get_by_role("status")
 
 
-def kept(session, key="long"):
+def stored_answer(session, key="long"):
     """Return the answer as it is on record."""
     session.rollback()
     session.expire_all()

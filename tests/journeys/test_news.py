@@ -73,7 +73,7 @@ def edit(eline: Visitor) -> None:
     eline.sees("It is published.")
 
 
-def told(address: str) -> list[str]:
+def feed_titles(address: str) -> list[str]:
     with urlopen(f"{address}/news/feed.atom") as response:  # noqa: S310 - our own server
         return [entry.title for entry in feedparser.parse(response.read()).entries]
 
@@ -81,7 +81,7 @@ def told(address: str) -> list[str]:
 def test_a_proposal_becomes_a_story_in_a_feed(people, visitors, address, pass_time):
     kari, eline, stranger = visitors(), visitors(), visitors(script=False)
     propose(kari)
-    assert told(address) == []
+    assert feed_titles(address) == []
     edit(eline)
     kari.go(kari.letter(PROPOSER))
     kari.follow("Read the story")
@@ -91,11 +91,11 @@ def test_a_proposal_becomes_a_story_in_a_feed(people, visitors, address, pass_ti
     stranger.says(stranger.page.locator(".prose"), "how quiet")
     stranger.follow("Fjord Media")
     stranger.follow("A prize for Fjord Media")
-    assert told(address) == ["A prize for Fjord Media"]
+    assert feed_titles(address) == ["A prize for Fjord Media"]
     pass_time(timedelta(hours=1))
     eline.go("/news")
     eline.follow("A prize for Fjord Media")
     eline.follow("Manage this article")
     eline.follow("Archive")
     eline.press("Archive")
-    assert told(address) == []
+    assert feed_titles(address) == []

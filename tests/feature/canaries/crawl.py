@@ -19,7 +19,7 @@ from werkzeug.routing import Rule
 
 from portal import models
 from portal.extensions import db
-from tests.feature.canaries.words import SHARED, told
+from tests.feature.canaries.words import SHARED, find_secrets
 from tests.support.guards import Guard, find_guard, refusal, request_as
 
 #: What the first gap of an address is filled with, by how the address begins: longest first.
@@ -243,7 +243,7 @@ class Crawler:
             self.read.add(path)
         headers = "\n".join(f"{name}: {value}" for name, value in response.headers)
         content = readable(response.data)
-        for secret in told(without(path, headers + "\n\n" + content)):
+        for secret in find_secrets(without(path, headers + "\n\n" + content)):
             self.given_away[secret].add(path)
         if response.location:
             led = inside(response.location)

@@ -11,7 +11,7 @@ from portal.extensions import db
 from portal.models import Article, Delegate, Event, OutgoingMail, Person, Registration
 from portal.platform import jobs
 from tests.feature.canaries.sample_data import build
-from tests.feature.canaries.words import KINDS, READERS, root, told, word
+from tests.feature.canaries.words import KINDS, READERS, find_secrets, root, word
 from tests.support.browser import Browser
 
 WRITTEN = "zqwrittentothem"
@@ -81,7 +81,7 @@ def told_wrongly(letters):
     return {
         (recipient, secret)
         for recipient, text in letters
-        for secret in told(text)
+        for secret in find_secrets(text)
         if not may_read(recipient, secret)
     }
 
@@ -97,7 +97,9 @@ def test_letters_tell_nobody_what_they_may_not_read(empty, rows, post, run):
     own = f"{word('delegate')}@mail.example"
     registered_by = "applicant@portal.example"  # gets a copy
     assert {recipient for recipient, text in letters if WRITTEN in text} == {own, registered_by}
-    applicant = [told(text) for recipient, text in letters if recipient.startswith("applicant@")]
+    applicant = [
+        find_secrets(text) for recipient, text in letters if recipient.startswith("applicant@")
+    ]
     assert {"proposal", "answer to a proposal"} in applicant
     assert {"delegate who is a colleague"} in applicant
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.feature.canaries.words import KINDS, READERS, SHARED, root, told, word
+from tests.feature.canaries.words import KINDS, READERS, SHARED, find_secrets, root, word
 
 NOWHERE = "zqnowhere"
 #: Other forms of a word, which have the same stem in one language or the other. Each visitor asks
@@ -49,7 +49,7 @@ def test_a_search_for_what_all_secrets_share_shows_those_that_may_be_read(browse
     for asked in (SHARED, f"{SHARED}es"):
         for of in ("", "article", "call", "colleague", "event", "organisation", "person"):
             given = {"q": asked, "kind": of} if of else {"q": asked}
-            shown = told(client.get("/search", query_string=given).text)
+            shown = find_secrets(client.get("/search", query_string=given).text)
             assert {secret for secret in shown if kind not in READERS[secret]} == set()
 
 

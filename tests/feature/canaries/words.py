@@ -142,6 +142,6 @@ SECRETS = {root(secret): secret for secret in READERS}
 ROOT = re.compile(rf"(?=(zq[{LETTERS}]{{9}}))")
 
 
-def told(content: str) -> set[str]:
+def find_secrets(content: str) -> set[str]:
     """Return the secrets that a text gives away."""
     return {SECRETS[found] for found in ROOT.findall(content.lower()) if found in SECRETS}

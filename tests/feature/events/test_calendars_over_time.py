@@ -56,12 +56,12 @@ def read(session, another_browser):
             return "unchanged"
         marks[path] = response.headers["ETag"]
         events = Calendar.from_ical(response.data).walk("VEVENT")
-        return next((told(entry) for entry in events if entry["UID"] == uid), None)
+        return next((read_entry(entry) for entry in events if entry["UID"] == uid), None)
 
     return ask
 
 
-def told(entry):
+def read_entry(entry):
     return (
         str(entry["STATUS"]), int(entry["SEQUENCE"]), entry.decoded("DTSTART").astimezone(UTC),
         entry.decoded("LAST-MODIFIED"), str(entry["SUMMARY"]),

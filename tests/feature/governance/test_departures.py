@@ -26,7 +26,7 @@ def inside(app):
         yield
 
 
-def kept(session, seat):
+def reload_seat(session, seat):
     session.commit()  # a new transaction sees what others wrote
     return session.get_one(BodySeat, seat.id)
 
@@ -41,7 +41,7 @@ def test_a_merge_hands_no_seat_on(session, make, app):
         pair = [db.session.get_one(Person, id) for id in (other.id, seat.person_id)]
         row = merges.propose(*pair, "Twice.", actor=one, now=days(0))
         merges.approve(row, actor=two, now=days(0))
-    assert kept(session, seat).awaits_successor
+    assert reload_seat(session, seat).awaits_successor
     assert request.state is RequestState.WITHDRAWN
     assert session.scalars(select(BodySeat).filter_by(person_id=other.id)).all() == []
 
@@ -51,8 +51,8 @@ def test_who_is_erased_leaves_a_seat_and_no_name(session, make, app):
     session.commit()
     with transaction():
         erasure.wipe(db.session.get_one(Person, seat.person_id), actor=PORTAL, now=days(0))
-    assert kept(session, seat).awaits_successor
-    assert kept(session, seat).person.name == "Former member"
+    assert reload_seat(session, seat).awaits_successor
+    assert reload_seat(session, seat).person.name == "Former member"
 
 
 def test_who_governs_the_cluster_never_counts_as_inactive(session, make, app):
@@ -117,7 +117,7 @@ def test_who_is_blocked_does_not_hear_that_their_seat_ended_with_their_job(
     session.commit()
     with transaction():
         departures.end_with_affiliation(seat.person_id, seat.organisation_id, now=days(0))
-    assert kept(session, seat).awaits_successor
+    assert reload_seat(session, seat).awaits_successor
     assert session.query(OutgoingMail).filter_by(person_id=seat.person_id).count() == letters
 
 

@@ -47,7 +47,7 @@ class Story:
     def __init__(self, world):
         self.world, self.now = world, START
 
-    def tell(self, step):
+    def run_step(self, step):
         self.now += timedelta(hours=1)
         try:
             with transaction():
@@ -139,7 +139,7 @@ def test_a_seat_without_a_live_source_gives_no_right(app, worlds, dialect):
         story = Story(worlds())
         with app.app_context():
             for step in told:
-                story.tell(step)
+                story.run_step(step)
                 story.check()
 
     holds()

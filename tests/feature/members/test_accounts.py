@@ -150,12 +150,12 @@ def test_a_forgotten_password_looks_the_same_for_everybody(
 
 @pytest.fixture
 def reset_address(browser, letters, work):
-    def asked(email):
+    def request_reset_link(email):
         browser.fill("members.forgotten", {"email": email})
         work()
         return path_in(letters(email)[-1], "/reset/")
 
-    return asked
+    return request_reset_link
 
 
 def choose(browser, address, password, expect=302):

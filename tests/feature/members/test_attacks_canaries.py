@@ -40,7 +40,7 @@ def log(monkeypatch, caplog):
 
 
 @pytest.fixture
-def kept(browser):
+def read_cookies(browser):
     """Return what this browser keeps of its session, and its mark."""
 
     def read():
@@ -55,7 +55,7 @@ def kept(browser):
 
 
 @pytest.fixture
-def secrets(app, browser, session, make, letters, work, kept, log, monkeypatch):
+def secrets(app, browser, session, make, letters, work, read_cookies, log, monkeypatch):
     """Let somebody come in by every way, and return every secret and every path of a letter."""
     found, paths = {"password": PASSWORD, "guess": GUESS, "next password": ANOTHER}, {}
 
@@ -76,10 +76,10 @@ def secrets(app, browser, session, make, letters, work, kept, log, monkeypatch):
     browser.open("POST", paths["new password"], data=answers, expect=302)
     browser.fill("members.ask_for_link", {"email": EMAIL})
     press(browser, read("link to sign in"))
-    found |= {f"session by link: {key}": value for key, value in kept().items()}
+    found |= {f"session by link: {key}": value for key, value in read_cookies().items()}
     browser.send("members.sign_out")
     browser.fill("members.sign_in", {"email": EMAIL, "password": ANOTHER})
-    found |= {f"session by password: {key}": value for key, value in kept().items()}
+    found |= {f"session by password: {key}": value for key, value in read_cookies().items()}
     browser.fill("members.add_address", {"email": "ingrid@firma.example"})
     press(browser, read("another address"))
     firm = make.Organisation()
@@ -91,7 +91,7 @@ def secrets(app, browser, session, make, letters, work, kept, log, monkeypatch):
         monkeypatch.setattr(issuers, "REMEMBERED", issuers.CachedMetadata())
         monkeypatch.setitem(app.config, "ISSUERS", {"local": issuer.setting})
         back = go_out(browser, issuer)
-        found |= kept() | {"code": back.partition("code=")[2].partition("&")[0]}
+        found |= read_cookies() | {"code": back.partition("code=")[2].partition("&")[0]}
         come_back(browser, back)
     assert len(found) > 15
     assert all(len(secret) > 15 for secret in found.values())

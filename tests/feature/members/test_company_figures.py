@@ -249,12 +249,12 @@ def test_many_members_are_asked_about_a_few_at_a_time_and_the_next_day_only_what
         company(number, name="", asked_at=None)
         open_registers.bodies[f"/regnskap/{number}"] = [year(2025)]
 
-    def told(question):
+    def list_companies(question):
         found = [{"organisasjonsnummer": each, "navn": f"FIRMA {each} AS"}
                  for each in question["organisasjonsnummer"].split(",")]  # fmt: skip
         return {"_embedded": {"enheter": found}}
 
-    open_registers.bodies["/enheter"] = told
+    open_registers.bodies["/enheter"] = list_companies
     with app.test_request_context():
         jobs.ask_registers()
     assert open_registers.paths() == ["/enheter"] * 2

@@ -11,7 +11,7 @@ LYD, LYS = "389869481", "351930152"
 
 
 @pytest.fixture
-def asked(session):
+def demo_registers(session):
     """The registers of the demo answer, inside this process."""
     cluster = session.scalar(select(Cluster))
     cluster.demo = cluster.asks_registers = True
@@ -25,7 +25,7 @@ def founder(make, browser):
     return person
 
 
-def test_one_tap_takes_over_what_the_register_knows(browser, session, asked, founder):
+def test_one_tap_takes_over_what_the_register_knows(browser, session, demo_registers, founder):
     page = browser.get("members.new_organisation", q="blåfjell lyd as")
     assert [each["value"] for each in page.select("#companies button")] == [LYD]
     browser.press("members.new_organisation", "Blåfjell Lyd AS", q=LYD)
@@ -35,7 +35,9 @@ def test_one_tap_takes_over_what_the_register_knows(browser, session, asked, fou
     assert (company.address, company.size) == ("Strandveien 2, 5003", SizeClass.SMALL)
 
 
-def test_it_goes_on_to_the_first_questions_of_the_call(browser, session, make, asked, founder):
+def test_it_goes_on_to_the_first_questions_of_the_call(
+    browser, session, make, demo_registers, founder
+):
     call = make.Call()
     make.questions(call, "short")
     session.commit()
@@ -51,7 +53,7 @@ def test_it_goes_on_to_the_first_questions_of_the_call(browser, session, make, a
 
 
 def test_a_company_that_is_here_is_joined_and_not_made_twice(
-    browser, session, make, asked, founder
+    browser, session, make, demo_registers, founder
 ):
     make.Organisation(number=LYD, number_kind=NumberKind.NORWEGIAN)
     browser.press("members.new_organisation", "Blåfjell Lyd AS", q=LYD)
@@ -82,20 +84,22 @@ def test_nobody_is_asked_before_staff_switch_it_on(browser, founder, monkeypatch
     assert page.select_one("#companies") is None
 
 
-def test_a_double_click_registers_one_company_and_goes_on(browser, session, asked, founder):
+def test_a_double_click_registers_one_company_and_goes_on(
+    browser, session, demo_registers, founder
+):
     for _ in range(2):
         browser.send("members.choose_company", {"company": LYD})
         assert browser.response.location == "/organisations/blafjell-lyd"
     assert len(session.scalars(select(Organisation)).all()) == 1
 
 
-def test_who_sends_no_company_types_it(browser, make, asked, founder):
+def test_who_sends_no_company_types_it(browser, make, demo_registers, founder):
     make.Organisation(number=None)
     browser.send("members.choose_company")
     assert browser.response.location.startswith("/organisations/new/details?")
 
 
-def test_a_number_that_no_company_has_goes_on_by_hand(browser, session, asked, founder):
+def test_a_number_that_no_company_has_goes_on_by_hand(browser, session, demo_registers, founder):
     """As that of a sole proprietor, of whom the register tells us nothing."""
     page = browser.get("members.new_organisation", q="312 345 676")
     assert "sole proprietors write the rest themselves" in page.select_one("#companies").text
@@ -112,7 +116,7 @@ def test_a_number_that_no_company_has_goes_on_by_hand(browser, session, asked, f
     ids=["foreign", "sole proprietor", "association"],
 )
 def test_whom_the_register_does_not_tell_of_writes_on_the_same_page(
-    browser, session, asked, founder, where, kind
+    browser, session, demo_registers, founder, where, kind
 ):
     browser.fill("members.new_organisation", where, form="#by-hand form", q="Havbris Lyd")
     page = browser.open("GET", browser.response.location)

@@ -67,7 +67,7 @@ def read(session, model):
     return session.scalars(select(model)).one()
 
 
-def told(browser, expect=200):
+def landing_text(browser, expect=200):
     """Return what the page says on which somebody lands."""
     return browser.open("GET", browser.response.location, expect=expect).text
 
@@ -195,7 +195,7 @@ def test_a_list_whose_first_left_waits_for_another(
     leaves(session, first)
     browser.sign_in(second)
     browser.press("members.member_import", "Confirm as the first of two", id=row.id)
-    assert NOBODY in told(browser)
+    assert NOBODY in landing_text(browser)
     work()
     assert newest(session).first_confirmed_by_id == second.id
     assert session.scalar(select(Membership)) is None
@@ -215,7 +215,7 @@ def test_an_application_whose_first_left_waits_for_another(
     page = browser.get("members.handle_joining", id=row.id)
     assert "Two people have to approve this one" in page.main.text
     browser.fill("members.approve_joining", id=row.id)
-    assert NOBODY in told(browser)
+    assert NOBODY in landing_text(browser)
     assert read(session, MembershipApplication).first_approved_by_id == second.id
     assert session.scalar(select(Membership)) is None
 
@@ -227,7 +227,7 @@ def test_an_exclusion_whose_first_left_waits_for_another(browser, session, make,
     leaves(session, first)
     browser.sign_in(second)
     browser.send("members.decide_exclusion", id=row.id)
-    assert NOBODY in told(browser)
+    assert NOBODY in landing_text(browser)
     assert (str(row.state), row.proposed_by_id) == ("proposed", second.id)
     assert member.ends_on is None
     browser.send("members.decide_exclusion", id=row.id, expect=409)
@@ -243,7 +243,7 @@ def test_a_merge_whose_first_left_waits_for_another(browser, session, make, firs
     leaves(session, first)
     browser.sign_in(second)
     browser.send("members.approve_merge", id=row.id)
-    assert NOBODY in told(browser)
+    assert NOBODY in landing_text(browser)
     assert (str(row.state), row.proposed_by_id) == ("proposed", second.id)
     assert lost.merged_into_id is None
     browser.send("members.approve_merge", id=row.id, expect=403)
@@ -259,7 +259,7 @@ def test_lost_factors_whose_first_left_are_checked_anew(browser, session, make):
     leaves(session, first)
     browser.sign_in(second)
     browser.send("members.approve_removal", id=row.id)
-    assert NOBODY in told(browser)
+    assert NOBODY in landing_text(browser)
     assert (str(row.state), row.checked_by_id, row.check_note) == ("asked", None, "")
     assert row.person.factor_since is not None
 
@@ -276,7 +276,7 @@ def test_erasing_whose_first_was_blocked_is_checked_anew(browser, session, make,
     session.commit()
     browser.sign_in(second)
     browser.fill("members.erase_person", {"sure": "y"}, id=row.id)
-    assert NOBODY in told(browser)
+    assert NOBODY in landing_text(browser)
     assert (str(row.state), row.checked_by_id, row.identity) == ("received", None, "")
     assert (person.name, session.scalar(select(OutgoingMail))) == ("Still Here", None)
 

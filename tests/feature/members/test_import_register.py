@@ -14,7 +14,7 @@ HEADINGS = ["Bedrift", "Orgnr", "Poststed", "Ansatte"]
 COMPLETE = "From the register of companies: "
 
 
-def told(number, name, form="AS", **more):
+def register_entry(number, name, form="AS", **more):
     address = {"poststed": "BERGEN", "landkode": "NO"}
     return {
         "organisasjonsnummer": number, "navn": name, "organisasjonsform": {"kode": form},
@@ -39,7 +39,9 @@ def answer(answers, *companies):
 
 
 def test_what_the_list_leaves_empty_comes_from_the_register(browser, session, work, answers):
-    answer(answers, told(LYD, "BLÅFJELL LYD AS"), told(SKOG, "SKOGLAGET", "FLI"))
+    answer(
+        answers, register_entry(LYD, "BLÅFJELL LYD AS"), register_entry(SKOG, "SKOGLAGET", "FLI")
+    )
     rows = [["Blåfjell Lyd", LYD, "Voss", ""], ["", SKOG, "", "3 årsverk"]]
     row = checked(browser, session, work, csv(HEADINGS, *rows))
     assert row.tallies == {"new": 2}
@@ -61,10 +63,12 @@ def test_who_ended_or_is_called_otherwise_is_marked_and_can_be_left_out(
     browser, session, work, answers
 ):
     answer(
-        answers, told(LYD, "BLÅFJELL LYD AS", konkurs=True), told(LYS, "FJORDLYS NORGE AS"),
-        told(SHOP, "STEINVIK SPORT AS"),
+        answers, register_entry(LYD, "BLÅFJELL LYD AS", konkurs=True),
+        register_entry(LYS, "FJORDLYS NORGE AS"), register_entry(SHOP, "STEINVIK SPORT AS"),
     )  # fmt: skip
-    answers.bodies[f"/enheter/{SKOG}"] = told(SKOG, "SKOGLAGET", "FLI", slettedato="2026-03-01")
+    answers.bodies[f"/enheter/{SKOG}"] = register_entry(
+        SKOG, "SKOGLAGET", "FLI", slettedato="2026-03-01"
+    )
     names = {LYD: "Blåfjell Lyd", LYS: "Blåfjell Lys AS", SHOP: "Steinvik", SKOG: "Skoglaget"}
     content = csv(HEADINGS, *([name, number, "", ""] for number, name in names.items()))
     row = checked(browser, session, work, content)
@@ -93,7 +97,11 @@ def test_who_ended_or_is_called_otherwise_is_marked_and_can_be_left_out(
 def test_the_form_says_when_more_are_marked_than_it_offers(
     browser, session, work, answers, monkeypatch
 ):
-    answer(answers, told(LYD, "LYD AS", konkurs=True), told(LYS, "LYS AS", konkurs=True))
+    answer(
+        answers,
+        register_entry(LYD, "LYD AS", konkurs=True),
+        register_entry(LYS, "LYS AS", konkurs=True),
+    )
     rows = [["Lyd", LYD, name, f"{name}@lyd.example"] for name in ("Kari", "Ola", "Siv")]
     content = csv(["Bedrift", "Orgnr", "Kontaktperson", "E-post"], *rows, ["Lys", LYS, "", ""])
     row = checked(browser, session, work, content)
@@ -111,13 +119,13 @@ def test_members_who_are_here_are_marked_and_stay_as_they_are(
     browser, session, work, make, answers
 ):
     make.Organisation(number=LYD, number_kind="norwegian", display_name="Lyd", website="")
-    answer(answers, told(LYD, "LYD AS", underAvvikling=True))
+    answer(answers, register_entry(LYD, "LYD AS", underAvvikling=True))
     row = checked(browser, session, work, csv(HEADINGS, ["Lyd", LYD, "", ""]))
     assert row.tallies == {"same": 1, "marked": 1}
 
 
 def test_nothing_is_copied_of_people_who_trade_alone(browser, session, work, answers):
-    answer(answers, told(LYD, "KARI ÅS LYD", "ENK", konkurs=True))
+    answer(answers, register_entry(LYD, "KARI ÅS LYD", "ENK", konkurs=True))
     row = checked(browser, session, work, csv(HEADINGS, ["Lyd", LYD, "", ""]))
     assert (row.tallies, COMPLETE in browser.get("members.member_import", id=row.id).text) == (
         {"new": 1}, False,
@@ -137,7 +145,7 @@ def test_a_silent_register_leaves_the_list_as_it_was_and_is_asked_again(
     assert COMPLETE not in page.text
     client.resting.clear()  # a minute later
     answers.status = 200
-    answer(answers, told(LYD, "LYD AS"))
+    answer(answers, register_entry(LYD, "LYD AS"))
     browser.fill("members.import_columns", {}, id=row.id)
     work()
     assert newest(session).tallies == {"new": 1}
@@ -146,7 +154,13 @@ def test_a_silent_register_leaves_the_list_as_it_was_and_is_asked_again(
 
 def test_a_long_list_is_asked_about_in_parts(browser, session, work, answers, monkeypatch):
     monkeypatch.setattr("portal.members.imports.reader.company_register.TOGETHER", 2)
-    answer(answers, told(LYD, "A AS"), told(LYS, "B AS"), told(SHOP, "C AS"), told(SKOG, "D"))
+    answer(
+        answers,
+        register_entry(LYD, "A AS"),
+        register_entry(LYS, "B AS"),
+        register_entry(SHOP, "C AS"),
+        register_entry(SKOG, "D"),
+    )
     lines = [["", number, "", ""] for number in (LYD, LYS, SHOP, SKOG, LYD)]
     assert checked(browser, session, work, csv(HEADINGS, *lines)).tallies == {"new": 4, "same": 1}
     assert [question["size"] for _path, question in answers.requests] == ["2", "2"]

@@ -17,7 +17,7 @@ pytestmark = pytest.mark.both_databases
 
 
 @pytest.fixture
-def kept(make):
+def survivor(make):
     return make.Person()
 
 
@@ -27,8 +27,8 @@ def lost(make):
 
 
 @pytest.fixture
-def merge(app, session, make, kept, lost):
-    return lambda: merge_people(app, session, make, kept, lost)
+def merge(app, session, make, survivor, lost):
+    return lambda: merge_people(app, session, make, survivor, lost)
 
 
 def voice(make, consultation, person, *, sent):
@@ -49,11 +49,11 @@ def voice(make, consultation, person, *, sent):
     ],
 )
 def test_nobody_can_send_a_second_answer_to_a_consultation(
-    app, session, make, merge, kept, lost, sent, stay, told
+    app, session, make, merge, survivor, lost, sent, stay, told
 ):
-    body, people = make.Body(), {"kept": kept, "lost": lost}
+    body, people = make.Body(), {"kept": survivor, "lost": lost}
     consultation = make.Consultation(bodies=[body])
-    make.BodySeat(body=body, person=kept)
+    make.BodySeat(body=body, person=survivor)
     for name, person in people.items():
         voice(make, consultation, person, sent=name in sent)
     preview = merge()
@@ -64,9 +64,9 @@ def test_nobody_can_send_a_second_answer_to_a_consultation(
     assert preview == told
 
 
-def test_a_consultation_that_is_over_stays_as_it_was(session, make, merge, kept, lost):
+def test_a_consultation_that_is_over_stays_as_it_was(session, make, merge, survivor, lost):
     consultation = make.Consultation(closes_on=days(-2).date())
-    voice(make, consultation, kept, sent=False)
+    voice(make, consultation, survivor, sent=False)
     voice(make, consultation, lost, sent=True)
     assert merge() == {}
     assert len(session.scalars(select(ConsultationResponse.id)).all()) == 2
@@ -77,19 +77,19 @@ def test_the_preview_tells_of_an_answer_in_writing_that_counts_no_more(make, mer
     assert merge() == {"answers_lapse": 1, "own_seats_end": 1}
 
 
-def test_the_preview_tells_who_was_at_a_meeting_twice(make, merge, kept, lost):
+def test_the_preview_tells_who_was_at_a_meeting_twice(make, merge, survivor, lost):
     for state in ("held", "approved"):
         meeting = make.BodyMeeting(state=state, starts_at=days(-1))
-        for person in (kept, lost):
+        for person in (survivor, lost):
             make.MeetingAttendance(meeting=meeting, seat__person=person)
     assert merge() == {"present_twice": 1, "own_seats_end": 2}
 
 
-def test_the_preview_tells_which_resolutions_a_task_opens(make, merge, kept, lost):
+def test_the_preview_tells_which_resolutions_a_task_opens(make, merge, survivor, lost):
     make.FollowUp(owner=lost, resolution__audience="body")
     make.FollowUp(owner=lost, resolution__audience="everybody")
     known = make.FollowUp(owner=lost, resolution__audience="body").resolution
-    make.BodySeat(body=known.body, person=kept)
+    make.BodySeat(body=known.body, person=survivor)
     assert merge() == {"resolutions_open": 1}
 
 
@@ -99,17 +99,17 @@ def test_the_preview_tells_of_an_expert_who_cannot_sign_in_any_more(make, merge,
     assert merge() == {"expert_stays": 1}
 
 
-def test_the_preview_tells_of_two_posts_at_once(session, merge, kept, lost):
+def test_the_preview_tells_of_two_posts_at_once(session, merge, survivor, lost):
     post = {"title": "Manager", "percent": 100}
-    for person in (kept, lost):
+    for person in (survivor, lost):
         session.add(OfficePost(person=person, from_on=date(2020, 1, 1), **post))
     session.add(OfficePost(person=lost, from_on=date(2019, 1, 1), to_on=date(2020, 1, 1), **post))
     assert merge() == {"posts_overlap": 1}
 
 
-def test_the_preview_tells_of_two_places_at_one_event(make, merge, kept, lost):
+def test_the_preview_tells_of_two_places_at_one_event(make, merge, survivor, lost):
     ticket = make.ticket(make.Event(), 5)
-    for person in (kept, lost):
+    for person in (survivor, lost):
         make.guest(ticket, person=person, email=person.email)
     make.guest(make.ticket(make.Event(), 5), person=lost, email=lost.email)
     assert merge() == {"places_twice": 1}
@@ -121,8 +121,8 @@ def test_the_preview_tells_of_delegates_whose_letters_are_copied_no_more(make, m
     assert merge() == {"coordinates_no_more": 1}
 
 
-def test_of_two_mentors_the_kept_one_goes_on(session, make, merge, kept, lost):
-    own = make.Mentoring(mentor__person=kept)
+def test_of_two_mentors_the_kept_one_goes_on(session, make, merge, survivor, lost):
+    own = make.Mentoring(mentor__person=survivor)
     other = make.Mentoring(mentor__person=lost, participation=own.participation)
     merge()
     session.expire_all()

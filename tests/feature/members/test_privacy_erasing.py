@@ -83,7 +83,7 @@ def two_of_us(make):
     return make.staff("membership", name="First Pair"), make.staff("membership", name="Second Pair")
 
 
-def asked(session):
+def erasure_request(session):
     session.rollback()
     return session.scalar(select(PrivacyRequest).where(PrivacyRequest.kind == "erase"))
 
@@ -115,12 +115,12 @@ def erase(browser, another_browser, session, two_of_us):
     browser.fill(
         "members.step_privacy_request",
         {"words": "Quillemina called us back."},
-        id=asked(session).id,
+        id=erasure_request(session).id,
         move="check",
     )
     another_browser.sign_in(second)
     words = {"sure": "y", "answer": "Goodbye, Quillemina."}
-    another_browser.fill("members.erase_person", words, id=asked(session).id)
+    another_browser.fill("members.erase_person", words, id=erasure_request(session).id)
 
 
 def test_no_word_of_somebody_who_was_erased_is_found_anywhere(
@@ -150,7 +150,7 @@ def test_what_stays_has_no_name_and_leads_to_nobody(
 ):
     ask(app, session, somebody)
     erase(browser, another_browser, session, two_of_us)
-    assert asked(session).state is PrivacyState.DONE
+    assert erasure_request(session).state is PrivacyState.DONE
     person = session.get(Person, somebody.id)
     assert person.state is PersonState.CLOSED
     assert person.pseudonymised_at is not None
@@ -259,7 +259,7 @@ def test_whoever_checked_does_not_erase_and_nobody_erases_unchecked(
     app, browser, another_browser, session, somebody, two_of_us
 ):
     ask(app, session, somebody)
-    id = asked(session).id
+    id = erasure_request(session).id
     first, second = two_of_us
     browser.sign_in(first)
     browser.send("members.erase_person", {"sure": "y"}, id=id, expect=409)
@@ -278,7 +278,7 @@ def test_whoever_checked_does_not_erase_and_nobody_erases_unchecked(
 def test_the_preview_says_what_goes_and_why(app, browser, session, somebody, two_of_us):
     ask(app, session, somebody)
     browser.sign_in(two_of_us[0])
-    id = asked(session).id
+    id = erasure_request(session).id
     browser.fill("members.step_privacy_request", {"words": "Called."}, id=id, move="check")
     page = browser.get("members.privacy_request", id=id)
     rows = {row.th.text: row.text for row in page.select("table tbody tr")}
@@ -294,7 +294,7 @@ def test_the_last_administrator_names_a_successor_first(
     ask(app, session, somebody)
     first, second = two_of_us
     browser.sign_in(first)
-    id = asked(session).id
+    id = erasure_request(session).id
     browser.fill("members.step_privacy_request", {"words": "Called."}, id=id, move="check")
     another_browser.sign_in(second)
     page = another_browser.get("members.erase_person", id=id)
@@ -309,7 +309,7 @@ def test_staff_are_not_erased_while_they_work_here(
     ask(app, session, person)
     first, second = two_of_us
     browser.sign_in(first)
-    id = asked(session).id
+    id = erasure_request(session).id
     browser.fill("members.step_privacy_request", {"words": "Called."}, id=id, move="check")
     another_browser.sign_in(second)
     another_browser.send("members.erase_person", {"sure": "y"}, id=id, expect=409)
@@ -318,7 +318,7 @@ def test_staff_are_not_erased_while_they_work_here(
 def test_erasing_needs_a_fresh_proof(app, session, somebody, two_of_us, browser):
     ask(app, session, somebody)
     browser.sign_in(two_of_us[0])
-    id = asked(session).id
+    id = erasure_request(session).id
     browser.fill("members.step_privacy_request", {"words": "Called."}, id=id, move="check")
     stale = Browser(app, session)
     stale.sign_in(two_of_us[1], now=clock.now() - timedelta(hours=1))
@@ -370,7 +370,9 @@ def test_two_who_erase_at_once_erase_once(
 ):
     ask(app, session, somebody)
     erase(browser, another_browser, session, two_of_us)
-    another_browser.send("members.erase_person", {"sure": "y"}, id=asked(session).id, expect=409)
+    another_browser.send(
+        "members.erase_person", {"sure": "y"}, id=erasure_request(session).id, expect=409
+    )
     told = session.scalars(select(AuditEvent).where(AuditEvent.action == "person.erased")).all()
     assert len(told) == 1
 
@@ -466,9 +468,9 @@ def test_the_preview_counts_what_merged_accounts_hold(app, browser, session, mak
     make.Person(state="closed", merged_into_id=person.id, name=person.name)
     ask(app, session, person)
     browser.sign_in(two_of_us[0])
-    id = asked(session).id
+    id = erasure_request(session).id
     browser.fill("members.step_privacy_request", {"words": "Called."}, id=id, move="check")
-    assert asked(session).preview["account"] == 3
+    assert erasure_request(session).preview["account"] == 3
 
 
 def test_a_copy_that_waits_to_be_fetched_goes_with_its_owner(

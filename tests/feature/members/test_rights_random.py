@@ -99,7 +99,7 @@ class Story:
     def __init__(self, world):
         self.world, self.now = world, START
 
-    def tell(self, step):
+    def run_step(self, step):
         self.now += timedelta(hours=1)
         before = self.ranks()
         try:
@@ -260,7 +260,7 @@ def test_no_right_outlives_its_source_and_no_merge_raises_one(app, worlds, told)
     with app.app_context():
         story = Story(world)
         for step in told:
-            before = story.tell(step)
+            before = story.run_step(step)
             check(world)
             if step[0] in {"end", "place", "invite", "ask", "merge people", "merge firms"}:
                 after = story.ranks()

@@ -20,12 +20,12 @@ KINDS = ("rss", "atom", "json")
 def get(browser, session):
     """Ask for a file as a feed reader does."""
 
-    def asked(path, **headers):
+    def get_path(path, **headers):
         session.commit()
         named = {name.replace("_", "-"): value for name, value in headers.items()}
         return browser.client.get(path, headers=named)
 
-    return asked
+    return get_path
 
 
 def parsed(response):
@@ -35,7 +35,7 @@ def parsed(response):
     return told
 
 
-def told(response, kind):
+def read_stories(response, kind):
     """Return what a reader knows of each story: id, title, link."""
     if kind == "json":
         items = json.loads(response.data)["items"]
@@ -64,7 +64,7 @@ def test_all_kinds_tell_the_same_story_under_the_same_id(get, ferry, kind):
     expected = [(f"urn:uuid:{ferry.id}", "A ferry & more <3", "http://127.0.0.1:8000/news/ferry")]
     for path in ("/news", "/news/tags/sea", "/news/members/fjord-media"):
         response = get(f"{path}/feed.{kind}")
-        assert told(response, kind) == expected
+        assert read_stories(response, kind) == expected
 
 
 @pytest.mark.usefixtures("noon", "ferry")
@@ -127,7 +127,7 @@ def test_json_feed_says_all_that_it_must(get):
 def test_a_feed_without_stories_is_a_feed(get, kind):
     response = get(f"/news/feed.{kind}")
     assert response.status_code == 200
-    assert told(response, kind) == []
+    assert read_stories(response, kind) == []
 
 
 @pytest.mark.usefixtures("noon", "ferry")
@@ -152,7 +152,7 @@ def test_what_is_archived_is_gone_also_for_who_asks_by_date(get, at, browser, ed
     browser.sign_out()
     again = get(f"/news/feed.{kind}", If_Modified_Since=first.headers["Last-Modified"])
     assert again.status_code == 200
-    assert told(again, kind) == []
+    assert read_stories(again, kind) == []
 
 
 @pytest.mark.usefixtures("noon")
@@ -163,7 +163,7 @@ def test_a_story_that_becomes_the_members_is_gone(get, at, browser, editor, ferr
     browser.fill("news.edit_details", {"audience": "members"}, id=ferry.id)
     browser.sign_out()
     again = get("/news/feed.atom", If_Modified_Since=first.headers["Last-Modified"])
-    assert told(again, "atom") == []
+    assert read_stories(again, "atom") == []
 
 
 def revise(browser, editor, story, title, **answers):
@@ -209,7 +209,7 @@ def test_a_scheduled_story_joins_the_feed_at_its_instant(get, at, make):
     make.story(title="Soon", published_at=NOON, changed_at=NOON - timedelta(days=2))
     at(NOON - timedelta(seconds=1))
     first = get("/news/feed.atom")
-    assert told(first, "atom") == []
+    assert read_stories(first, "atom") == []
     at(NOON)
     again = get("/news/feed.atom", If_Modified_Since=first.headers["Last-Modified"])
     [entry] = parsed(again).entries
@@ -228,7 +228,7 @@ def test_a_story_of_members_leaves_no_trace_in_the_headers(get, make, ferry):
 def test_signs_that_no_xml_takes_do_not_break_a_feed(get, make, kind):
     make.story(title="A\ufffeB", body="C\uffff]]>D", published_at=NOON)
     response = get(f"/news/feed.{kind}")
-    assert len(told(response, kind)) == 1
+    assert len(read_stories(response, kind)) == 1
 
 
 @pytest.fixture
@@ -243,7 +243,7 @@ def secret(make, colleague):
 @pytest.mark.parametrize("kind", KINDS)
 def test_a_private_feed_tells_members_their_news_and_nobody_keeps_it(get, ferry, secret, kind):
     response = get(f"/news/private/{secret}/feed.{kind}")
-    titles = [title for _id, title, _link in told(response, kind)]
+    titles = [title for _id, title, _link in read_stories(response, kind)]
     assert titles == ["For members", "A ferry & more <3"]
     assert response.headers["Cache-Control"] == "private, no-store"
     assert response.headers["X-Robots-Tag"] == "noindex"
@@ -256,13 +256,13 @@ def test_a_private_feed_never_tells_of_drafts_not_even_to_editors(get, make, edi
     make.NewsFeed(person=editor, token_hash=tokens.digest("hers"))
     make.article(title="A draft")
     make.story(title="Tomorrow", published_at=NOON + timedelta(days=1))
-    assert told(get("/news/private/hers/feed.atom"), "atom") == []
+    assert read_stories(get("/news/private/hers/feed.atom"), "atom") == []
 
 
 @pytest.mark.usefixtures("noon")
 def test_a_private_feed_ends_with_what_gave_the_right(get, session, colleague, secret):
     session.execute(update(Affiliation).values(ends_at=LONG_AGO))
-    assert told(get(f"/news/private/{secret}/feed.atom"), "atom") == []
+    assert read_stories(get(f"/news/private/{secret}/feed.atom"), "atom") == []
     colleague.state = "blocked"
     assert get(f"/news/private/{secret}/feed.atom").status_code == 404
 

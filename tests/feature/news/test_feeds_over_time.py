@@ -35,12 +35,12 @@ def read(session, another_browser):
     def ask(kind):
         session.commit()
         answers = [another_browser.client.get(f"{feed}/feed.{kind}") for feed in FEEDS]
-        return [told(answer.data, kind) for answer in answers]
+        return [read_stories(answer.data, kind) for answer in answers]
 
     return ask
 
 
-def told(content, kind):
+def read_stories(content, kind):
     if kind == "json":
         return [(item["id"], item["title"]) for item in json.loads(content)["items"]]
     parsed = feedparser.parse(content)

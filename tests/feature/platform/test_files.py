@@ -233,7 +233,7 @@ def test_only_what_is_harmless_of_a_name_is_kept(given, kept):
 
 
 @pytest.fixture
-def kept(app, session, monkeypatch):
+def store_upload(app, session, monkeypatch):
     """Keep an upload under an owner whom only one actor may see."""
     session.commit()
     allowed = set()
@@ -249,9 +249,9 @@ def kept(app, session, monkeypatch):
     return keep
 
 
-def test_a_file_is_served_under_the_policy_of_the_row_that_owns_it(kept, browser, make):
+def test_a_file_is_served_under_the_policy_of_the_row_that_owns_it(store_upload, browser, make):
     reader, stranger = make.Person(), make.Person()
-    id = kept(files.check_upload(PDF, "plan.pdf"), readers=[reader.id])
+    id = store_upload(files.check_upload(PDF, "plan.pdf"), readers=[reader.id])
     browser.get("files.show", id=id, expect=404)
     browser.sign_in(stranger)
     browser.get("files.show", id=id, expect=404)
@@ -260,8 +260,8 @@ def test_a_file_is_served_under_the_policy_of_the_row_that_owns_it(kept, browser
     assert browser.response.data == PDF
 
 
-def test_what_is_not_a_picture_is_only_ever_saved(kept, browser):
-    id = kept(files.check_upload(PDF, "plan.pdf"), readers=[None])
+def test_what_is_not_a_picture_is_only_ever_saved(store_upload, browser):
+    id = store_upload(files.check_upload(PDF, "plan.pdf"), readers=[None])
     browser.get("files.show", id=id)
     headers = browser.response.headers
     assert headers["Content-Disposition"] == "attachment; filename=plan.pdf"
@@ -270,28 +270,30 @@ def test_what_is_not_a_picture_is_only_ever_saved(kept, browser):
     assert "sandbox" in headers["Content-Security-Policy"]
 
 
-def test_a_name_in_other_letters_is_sent_as_every_server_takes_it(kept, browser):
-    id = kept(files.check_upload(PDF, "Čoahkkin på nett.pdf"), readers=[None])
+def test_a_name_in_other_letters_is_sent_as_every_server_takes_it(store_upload, browser):
+    id = store_upload(files.check_upload(PDF, "Čoahkkin på nett.pdf"), readers=[None])
     browser.get("files.show", id=id)
     header = browser.response.headers["Content-Disposition"]
     assert header.isascii()
     assert parse_options_header(header) == ("attachment", {"filename": "Čoahkkin på nett.pdf"})
 
 
-def test_a_public_picture_is_shown_and_may_be_kept(kept, browser):
-    id = kept(files.picture(a_picture(), "logo.png"), readers=[None])
+def test_a_public_picture_is_shown_and_may_be_kept(store_upload, browser):
+    id = store_upload(files.picture(a_picture(), "logo.png"), readers=[None])
     browser.get("files.show", id=id)
     assert browser.response.headers["Content-Disposition"].startswith("inline")
     assert browser.response.headers["Cache-Control"] == "public, max-age=86400"
     assert browser.response.mimetype == "image/webp"
 
 
-def test_a_wide_picture_has_a_small_rendition_and_others_are_served_whole(kept, browser, session):
-    wide = kept(files.picture(a_picture(size=(1280, 800)), "wide.png"), readers=[None])
-    narrow = kept(files.picture(a_picture(size=(300, 200)), "narrow.png"), readers=[None])
-    old = kept(replace(files.picture(a_picture(size=(900, 90)), "o.png"), small=None),
-               readers=[None])  # fmt: skip
-    hidden = kept(files.picture(a_picture(size=(900, 90)), "hidden.png"))
+def test_a_wide_picture_has_a_small_rendition_and_others_are_served_whole(
+    store_upload, browser, session
+):
+    wide = store_upload(files.picture(a_picture(size=(1280, 800)), "wide.png"), readers=[None])
+    narrow = store_upload(files.picture(a_picture(size=(300, 200)), "narrow.png"), readers=[None])
+    old = store_upload(replace(files.picture(a_picture(size=(900, 90)), "o.png"), small=None),
+                       readers=[None])  # fmt: skip
+    hidden = store_upload(files.picture(a_picture(size=(900, 90)), "hidden.png"))
     for id, size in ((wide, (640, 400)), (narrow, (300, 200)), (old, (900, 90))):
         browser.get("files.small", id=id)
         with Image.open(BytesIO(browser.response.data)) as seen:

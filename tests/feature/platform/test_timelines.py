@@ -10,7 +10,7 @@ from portal.models import AffiliationRole, AuditEvent
 from tests.factories.members import LONG_AGO
 
 
-def tell(session, organisation, first, last, *, internal=False):
+def add_history(session, organisation, first, last, *, internal=False):
     """Let things happen, each with its number."""
     rows = [
         AuditEvent(
@@ -59,7 +59,7 @@ def follow(browser, page, label):
 
 @pytest.mark.both_databases
 def test_a_long_timeline_is_read_down_to_its_first_line_and_up_again(browser, session, own):
-    tell(session, own, 1, 120)
+    add_history(session, own, 1, 120)
     page = browser.get("members.organisation", slug="own")
     assert shown(page) == lines(120, 71)
     assert [a.get_text() for a in page.select("nav.pager a")] == ["Earlier"]
@@ -72,7 +72,7 @@ def test_a_long_timeline_is_read_down_to_its_first_line_and_up_again(browser, se
 
 
 def test_a_timeline_of_one_page_leads_nowhere(browser, session, own):
-    tell(session, own, 1, 50)
+    add_history(session, own, 1, 50)
     page = browser.get("members.organisation", slug="own")
     assert shown(page) == lines(50, 1)
     assert not page.select("nav.pager")
@@ -81,9 +81,9 @@ def test_a_timeline_of_one_page_leads_nowhere(browser, session, own):
 def test_what_is_for_staff_is_on_no_page_of_anybody_else(
     browser, another_browser, make, session, own
 ):
-    tell(session, own, 1, 60)
-    tell(session, own, 61, 120, internal=True)
-    tell(session, own, 121, 180)
+    add_history(session, own, 1, 60)
+    add_history(session, own, 61, 120, internal=True)
+    add_history(session, own, 121, 180)
     page = browser.get("members.organisation", slug="own")
     assert shown(page) == lines(180, 131)
     page = follow(browser, page, "Earlier")
@@ -98,8 +98,8 @@ def test_what_is_for_staff_is_on_no_page_of_anybody_else(
 
 
 def test_a_place_in_one_timeline_shows_nothing_of_another(browser, make, session, own):
-    tell(session, make.Organisation(slug="foreign"), 1, 60)
-    tell(session, own, 61, 70)
+    add_history(session, make.Organisation(slug="foreign"), 1, 60)
+    add_history(session, own, 61, 70)
     mark = marked("is", 10**6, 10**6, False)
     assert shown(browser.get("members.organisation", slug="own", mark=mark)) == lines(70, 61)
     browser.get("members.organisation", slug="foreign", mark=mark, expect=404)
@@ -124,14 +124,14 @@ FOREIGN_MARKS = [
 
 @pytest.mark.both_databases
 def test_a_mark_that_no_timeline_wrote_leads_to_its_beginning(browser, session, own, subtests):
-    tell(session, own, 1, 60)
+    add_history(session, own, 1, 60)
     for parts in FOREIGN_MARKS:
         with subtests.test(parts=parts):
             page = browser.get("members.organisation", slug="own", mark=marked(*parts))
             assert shown(page) == lines(60, 11)
 
 
-def told(page):
+def timeline_rows(page):
     """Return the lines of a timeline: what was done, and what to."""
     lines = page.select("#timeline > li")
     return [(line.strong.text, *(each.text for each in line.select(".said"))) for line in lines]
@@ -146,7 +146,7 @@ def test_a_timeline_says_which_role_was_given(browser, make, spoken, line):
     person = make.Person(email="new@cluster.example")
     browser.fill("members.give_grant", {"role": "events"}, id=person.id)
     browser.language = spoken
-    assert line in told(browser.get("members.staff_person", id=person.id))
+    assert line in timeline_rows(browser.get("members.staff_person", id=person.id))
 
 
 @pytest.mark.parametrize(("spoken", "kind"), [("en", "Gold"), ("nb", "Gull")])
@@ -158,7 +158,7 @@ def test_a_kind_of_membership_is_called_as_its_readers_call_it(
     days = {"from_on": "2026-01-01", "to_on": "2040-01-01"}
     another_browser.fill("members.start_membership", {"tier": str(gold.id), **days}, slug="own")
     browser.language = spoken
-    assert kind in told(browser.get("members.organisation", slug="own"))[0]
+    assert kind in timeline_rows(browser.get("members.organisation", slug="own"))[0]
 
 
 @pytest.mark.parametrize(
@@ -176,4 +176,4 @@ def test_what_was_approved_is_named_where_other_things_are_told(
     another_browser.sign_in(make.staff("events"))
     another_browser.send("events.approve", id=place.id)
     browser.language = spoken
-    assert line in told(browser.get("members.organisation", slug="own"))
+    assert line in timeline_rows(browser.get("members.organisation", slug="own"))

@@ -36,7 +36,7 @@ def fill(browser, draft, *, position=1, **answers):
     return browser.response.location.removeprefix(f"/programmes/applications/{draft.id}/")
 
 
-def asked(page) -> list[str]:
+def question_labels(page) -> list[str]:
     return [dt.text for dt in page.select("[aria-labelledby=answers] dt")]
 
 
@@ -45,12 +45,12 @@ def test_what_is_not_asked_is_not_sent_and_comes_back(browser, session, draft):
     assert page.select_one(".only-if").text == "Only if “What about yesno?” is “Yes”"
     assert fill(browser, draft, yesno="yes", number="12") == "sections/2"
     assert fill(browser, draft, position=2, who="Two ferries") == "send"
-    assert len(asked(browser.get("programmes.send", id=draft.id))) == 3
+    assert len(question_labels(browser.get("programmes.send", id=draft.id))) == 3
     assert fill(browser, draft, yesno="no") == "send", "the next page asks nothing"
     browser.open("GET", f"/programmes/applications/{draft.id}/sections/2", expect=302)
     assert browser.response.location == f"/programmes/applications/{draft.id}/send"
     page = browser.get("programmes.send", id=draft.id)
-    assert asked(page) == ["What about yesno?"]
+    assert question_labels(page) == ["What about yesno?"]
     assert "1 of 1 question answered." in page.text
     assert "Customers" not in page.select_one(".steps").text
     assert saved_answers(session) == {"yesno": "no", "number": "12", "who": "Two ferries"}
@@ -63,9 +63,11 @@ def test_what_was_sent_shows_only_what_was_asked(browser, session, make, draft):
     fill(browser, draft, yesno="no")
     browser.fill("programmes.send", {"confirm": True}, id=draft.id)
     assert session.scalar(select(ApplicationRevision)).answers == {"yesno": "no"}
-    assert asked(browser.get("programmes.application", id=draft.id)) == ["What about yesno?"]
+    assert question_labels(browser.get("programmes.application", id=draft.id)) == [
+        "What about yesno?"
+    ]
     browser.sign_in(make.staff("programmes"))
-    assert asked(browser.get("programmes.assess", id=draft.id)) == ["What about yesno?"]
+    assert question_labels(browser.get("programmes.assess", id=draft.id)) == ["What about yesno?"]
     browser.get("programmes.export_applications", id=draft.call_id, kind="csv")
     assert browser.response.text.splitlines()[1].endswith(";No;NOT_ASKED;NOT_ASKED")
 
@@ -75,7 +77,7 @@ def test_a_correction_compares_what_is_asked(browser, session, draft):
     fill(browser, draft, position=2, who="Two ferries")
     browser.fill("programmes.send", {"confirm": True}, id=draft.id)
     fill(browser, draft, yesno="no")
-    changed = asked(browser.get("programmes.send", id=draft.id))
+    changed = question_labels(browser.get("programmes.send", id=draft.id))
     assert changed == ["What about yesno?", "What about number?", "What about who?"]
     browser.fill("programmes.send", {"confirm": True}, id=draft.id)
     newest = select(ApplicationRevision).order_by(ApplicationRevision.number.desc())

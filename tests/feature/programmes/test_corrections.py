@@ -79,7 +79,7 @@ def test_a_correction_counts_once_it_is_sent(browser, session, sent, founder):
 
 
 def test_a_correction_waits_to_be_sent_on_the_desk_in_the_list_and_at_the_top(browser, sent):
-    def told():
+    def find_reminders():
         desk, own = browser.get("site.desk"), browser.get("programmes.applications")
         return (
             "Send the correction to “Accelerator, spring”" in desk.select_one("main ul.rows").text,
@@ -87,12 +87,12 @@ def test_a_correction_waits_to_be_sent_on_the_desk_in_the_list_and_at_the_top(br
         )
 
     correct(browser, sent, short="We make cocoa")
-    assert told() == (True, True)
+    assert find_reminders() == (True, True)
     page = browser.get("programmes.application", id=sent.id)
     assert "Check and send" in page.select_one("main .banner").text
     assert page.select_one("main .banner").find_next(class_="grid")
     correct(browser, sent, short="We make subtitles")
-    assert told() == (False, False), "nothing is changed"
+    assert find_reminders() == (False, False), "nothing is changed"
 
 
 def test_a_correction_that_lacks_a_required_answer_is_not_sent(browser, session, sent):

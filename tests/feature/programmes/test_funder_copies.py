@@ -242,14 +242,14 @@ def test_a_second_report_tells_no_total_that_differs_from_the_first_by_one_or_tw
             )  # fmt: skip
     second = made(app, browser, session, programme)
 
-    def told(report):
+    def read_numbers(report):
         rows = workbook_of(browser, report)["Numbers"]
         return tuple(row[3] for row in rows if row[1] in {hours, due})
 
-    assert told(second) == (6.5, 7)  # as long as the funder has no other
+    assert read_numbers(second) == (6.5, 7)  # as long as the funder has no other
     hand_over(browser, first)
     # Two companies had the two hours since June, and three the three milestones.
-    assert (told(first), told(second)) == ((4.5, 4), (NOT_TOLD, 7))
+    assert (read_numbers(first), read_numbers(second)) == ((4.5, 4), (NOT_TOLD, 7))
     assert told_in(document_of(browser, second)[1])[hours] == NOT_TOLD
     page = browser.get("programmes.funder_report", id=second.id)
     assert page.select_one("[aria-labelledby=hours] dd").text.startswith(
@@ -257,7 +257,7 @@ def test_a_second_report_tells_no_total_that_differs_from_the_first_by_one_or_tw
     )
     assert page.select_one("[aria-labelledby=hours]").text.count("about one or two companies") == 1
     hand_over(browser, second)
-    assert (told(first), told(second)) == ((4.5, 4), (NOT_TOLD, 7))
+    assert (read_numbers(first), read_numbers(second)) == ((4.5, 4), (NOT_TOLD, 7))
 
 
 def test_of_what_has_changed_a_funder_reads_only_what_names_and_aid_say_too(

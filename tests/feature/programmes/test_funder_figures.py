@@ -29,10 +29,10 @@ def places(browser, make, programme):
 
 
 @pytest.fixture
-def tell(make, session, figure):
+def report_jobs(make, session, figure):
     """Let a company tell its jobs on the first day of a month."""
 
-    def told(place, month, jobs):
+    def record_jobs(place, month, jobs):
         day = date(2025, month, 1)
         asked = make.FigureRequest(
             participation=place, as_of=day, due_on=day, state="accepted", answered_at=at(month)
@@ -41,7 +41,7 @@ def tell(make, session, figure):
         make.FigureValue(request=asked, figure=figure, hundredths=jobs * 100)
         session.commit()
 
-    return told
+    return record_jobs
 
 
 def in_workbook(browser, report, figure):
@@ -51,13 +51,13 @@ def in_workbook(browser, report, figure):
 
 
 def test_the_start_of_a_newcomer_is_not_the_difference_of_two_reports(
-    app, browser, session, programme, places, figure, tell
+    app, browser, session, programme, places, figure, report_jobs
 ):
     for place in places[:3]:
         for month, jobs in ((2, 2), (5, 3), (11, 5)):
-            tell(place, month, jobs)
-    tell(places[3], 7, 40)
-    tell(places[3], 11, 41)
+            report_jobs(place, month, jobs)
+    report_jobs(places[3], 7, 40)
+    report_jobs(places[3], 11, 41)
     spring = made(app, browser, session, programme, to_on="2025-06-30")
     browser.fill("programmes.funder_report", {"comment": "", "is_final": "y"}, id=spring.id)
     year = made(app, browser, session, programme)
@@ -70,27 +70,27 @@ def test_the_start_of_a_newcomer_is_not_the_difference_of_two_reports(
 
 
 def test_the_start_is_told_again_of_the_same_companies(
-    app, browser, session, programme, places, figure, tell
+    app, browser, session, programme, places, figure, report_jobs
 ):
     for place in places[:3]:
         for month, jobs in ((2, 2), (5, 3), (11, 5)):
-            tell(place, month, jobs)
+            report_jobs(place, month, jobs)
     spring = made(app, browser, session, programme, to_on="2025-06-30")
     browser.fill("programmes.funder_report", {"comment": "", "is_final": "y"}, id=spring.id)
     assert in_workbook(browser, made(app, browser, session, programme), figure) == (6, 15)
 
 
 def test_corrected_starts_do_not_hide_that_one_company_alone_has_moved(
-    app, browser, session, programme, places, figure, tell
+    app, browser, session, programme, places, figure, report_jobs
 ):
     for place in places[:3]:
         for month, jobs in ((3, 2), (5, 3)):
-            tell(place, month, jobs)
+            report_jobs(place, month, jobs)
     spring = made(app, browser, session, programme, to_on="2025-06-30")
     browser.fill("programmes.funder_report", {"comment": "", "is_final": "y"}, id=spring.id)
     for place in places[:2]:
-        tell(place, 2, 1)
-    tell(places[2], 11, 43)
+        report_jobs(place, 2, 1)
+    report_jobs(places[2], 11, 43)
     year = made(app, browser, session, programme)
     assert "4 → 49" in browser.get("programmes.funder_report", id=year.id).text
     assert 49 not in in_workbook(browser, year, figure)
@@ -98,22 +98,22 @@ def test_corrected_starts_do_not_hide_that_one_company_alone_has_moved(
 
 
 def test_companies_that_told_only_their_start_are_not_said_to_be_none(
-    app, browser, session, programme, places, figure, tell
+    app, browser, session, programme, places, figure, report_jobs
 ):
     for place in places[:3]:
-        tell(place, 2, 4)
+        report_jobs(place, 2, 4)
     report = made(app, browser, session, programme)
     assert "No company to compare yet." in in_workbook(browser, report, figure)
 
 
 def test_per_cents_are_averaged_and_the_funder_does_not_read_that_just_one_is_missing(
-    app, browser, session, make, programme, places, figure, tell
+    app, browser, session, make, programme, places, figure, report_jobs
 ):
     figure.unit = "percent"
     for place, share in zip(places, (20, 30, 41), strict=False):
-        tell(place, 2, 10)
-        tell(place, 11, share)
-    tell(places[3], 2, 50)
+        report_jobs(place, 2, 10)
+        report_jobs(place, 11, share)
+    report_jobs(places[3], 2, 50)
     day = date(2025, 5, 1)
     make.FigureRequest(participation=places[3], as_of=day, due_on=day, figures=[figure])
     report = made(app, browser, session, programme)
@@ -128,11 +128,11 @@ def test_per_cents_are_averaged_and_the_funder_does_not_read_that_just_one_is_mi
 
 
 def test_an_applicant_who_was_turned_down_is_none_of_the_companies_that_a_figure_covers(
-    app, browser, session, make, programme, places, figure, tell
+    app, browser, session, make, programme, places, figure, report_jobs
 ):
     for place in places[:3]:
-        tell(place, 2, 2)
-        tell(place, 11, 5)
+        report_jobs(place, 2, 2)
+        report_jobs(place, 11, 5)
     refused = make.Application(call=make.Call(programme=programme), sent=True, state="unsuccessful")
     for month in (2, 11):
         day = date(2025, month, 1)
@@ -147,12 +147,12 @@ def test_an_applicant_who_was_turned_down_is_none_of_the_companies_that_a_figure
 
 
 def test_an_average_is_rounded_as_in_the_portfolio(
-    app, browser, session, programme, places, figure, tell
+    app, browser, session, programme, places, figure, report_jobs
 ):
     figure.unit = "percent"
     for place, share in zip(places, (20, 30, 42), strict=False):
-        tell(place, 2, 10)
-        tell(place, 11, share)
+        report_jobs(place, 2, 10)
+        report_jobs(place, 11, share)
     report = made(app, browser, session, programme)
     assert "30.67" in browser.get("programmes.funder_report", id=report.id).text
 

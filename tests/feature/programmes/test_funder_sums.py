@@ -17,7 +17,7 @@ def programme(browser, make):
 
 
 @pytest.fixture
-def tell(make, programme):
+def report_grants(make, programme):
     """Add a company that began with nothing, and told its grants three months later or closed."""
     grants = make.Figure(
         name_en="Grants", unit=FigureUnit.MONEY, period=FigurePeriod.YEAR, total=FigureTotal.SUM
@@ -49,20 +49,20 @@ def grants_in(browser, report):
 
 @pytest.mark.parametrize(("others", "is_told"), [(0, True), (None, False)])
 def test_companies_that_closed_without_a_figure_are_not_among_the_three(
-    app, browser, session, programme, tell, others, is_told
+    app, browser, session, programme, report_grants, others, is_told
 ):
     for kroner in (750_000, others, others):
-        tell(kroner)
+        report_grants(kroner)
     assert (750_000 in grants_in(browser, made(app, browser, session, programme))) is is_told
 
 
 @pytest.mark.parametrize("order", [1, -1])
 def test_nor_among_the_three_by_which_two_reports_differ(
-    app, browser, session, programme, tell, order
+    app, browser, session, programme, report_grants, order
 ):
     for kroner in (750_000, None, None):
-        tell(100_000)
-        tell(kroner, month=7)
+        report_grants(100_000)
+        report_grants(kroner, month=7)
     told = []
     for last, total in [("2025-06-30", 300_000), ("2025-12-31", 1_050_000)][::order]:
         report = made(app, browser, session, programme, to_on=last)
@@ -71,20 +71,22 @@ def test_nor_among_the_three_by_which_two_reports_differ(
     assert told == [True, False]
 
 
-def test_the_list_names_no_start_of_what_adds_up(app, browser, session, programme, tell):
-    tell(100_000)
+def test_the_list_names_no_start_of_what_adds_up(app, browser, session, programme, report_grants):
+    report_grants(100_000)
     report = made(app, browser, session, programme)
     [figures] = [each for each in sections_of(report) if each.key == "figures"]
     assert [row[2:] for row in figures.rows] == [["", 100_000]]
     assert "100,000" in browser.get("programmes.funder_report", id=report.id).text
 
 
-def test_nor_where_the_draft_is_older_than_their_closing(app, browser, session, programme, tell):
+def test_nor_where_the_draft_is_older_than_their_closing(
+    app, browser, session, programme, report_grants
+):
     for _company in range(3):
-        tell(100_000)
+        report_grants(100_000)
     half = made(app, browser, session, programme, to_on="2025-06-30")
     for kroner in (750_000, None, None):
-        tell(kroner, month=7)
+        report_grants(kroner, month=7)
     year = made(app, browser, session, programme)
     hand_over(browser, year)
     assert 1_050_000 in grants_in(browser, year)

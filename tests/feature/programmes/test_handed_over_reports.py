@@ -30,12 +30,12 @@ def programme(browser, make):
 
 
 @pytest.fixture
-def tell(make):
+def report_jobs(make):
     """Let companies of a programme tell their jobs on the first day of a month of 2025."""
     figure, places = make.Figure(name_en="Jobs"), {}
     companies = {name: make.Organisation() for name in "abcd"}
 
-    def told(programme, month, **jobs):
+    def record_jobs(programme, month, **jobs):
         day, answered_at = date(2025, month, 1), datetime(2025, month, 2, tzinfo=UTC)
         for name, number in jobs.items():
             if (programme, name) not in places:
@@ -47,7 +47,7 @@ def tell(make):
             )  # fmt: skip
             make.FigureValue(request=request, figure=figure, hundredths=number * 100)
 
-    return told
+    return record_jobs
 
 
 def jobs_in(browser, report):
@@ -66,15 +66,15 @@ def jobs_in(browser, report):
 )
 @pytest.mark.parametrize("from_on", ["2025-01-01", "2025-07-01"], ids=["both", "the first"])
 def test_totals_are_told_and_left_out_as_before_once_lists_are_cleared(
-    app, browser, session, programme, tell, in_november, told, from_on
+    app, browser, session, programme, report_jobs, in_november, told, from_on
 ):
-    tell(programme, 2, a=2, b=2, c=2)
-    tell(programme, 5, a=3, b=3, c=3)
+    report_jobs(programme, 2, a=2, b=2, c=2)
+    report_jobs(programme, 5, a=3, b=3, c=3)
     spring = made(app, browser, session, programme, to_on="2025-06-30")
     hand_over(browser, spring)
     if "d" in in_november:
-        tell(programme, 7, d=40)
-    tell(programme, 11, **in_november)
+        report_jobs(programme, 7, d=40)
+    report_jobs(programme, 11, **in_november)
     later = made(app, browser, session, programme, from_on=from_on)
     hand_over(browser, later)
     assert (jobs_in(browser, spring), jobs_in(browser, later)) == ([6, 9], told)
@@ -86,14 +86,14 @@ def test_totals_are_told_and_left_out_as_before_once_lists_are_cleared(
 
 @pytest.mark.both_databases
 def test_a_company_leaves_the_lists_of_figures_when_its_start_is_cleared(
-    app, browser, session, make, programme, tell
+    app, browser, session, make, programme, report_jobs
 ):
     other = make.Programme()
-    tell(programme, 1, a=77)
-    tell(programme, 3, b=2, c=2, d=2)
-    tell(other, 3, a=2)
-    tell(other, 11, a=5)
-    tell(programme, 11, a=80, b=5, c=5, d=5)
+    report_jobs(programme, 1, a=77)
+    report_jobs(programme, 3, b=2, c=2, d=2)
+    report_jobs(other, 3, a=2)
+    report_jobs(other, 11, a=5)
+    report_jobs(programme, 11, a=80, b=5, c=5, d=5)
     report, elsewhere = (
         made(app, browser, session, each, from_on="2025-07-01") for each in (programme, other)
     )
@@ -117,12 +117,12 @@ def test_a_company_leaves_the_lists_of_figures_when_its_start_is_cleared(
 
 
 def test_the_reports_of_two_programmes_do_not_differ_by_one_company(
-    app, browser, session, make, programme, tell
+    app, browser, session, make, programme, report_jobs
 ):
     other = make.Programme()
     for month, jobs in ((2, 2), (11, 5)):
-        tell(programme, month, a=jobs, b=jobs, c=jobs)
-        tell(other, month, a=jobs, b=jobs, c=jobs, d=40)
+        report_jobs(programme, month, a=jobs, b=jobs, c=jobs)
+        report_jobs(other, month, a=jobs, b=jobs, c=jobs, d=40)
     first, second = (made(app, browser, session, each) for each in (programme, other))
     assert jobs_in(browser, second) == [46, 55]
     hand_over(browser, first)
@@ -163,11 +163,13 @@ def clear(app, session, rule):
     session.expire_all()
 
 
-def test_it_stays_when_the_worker_runs_its_job_once_more(app, browser, session, programme, tell):
+def test_it_stays_when_the_worker_runs_its_job_once_more(
+    app, browser, session, programme, report_jobs
+):
     report = made(app, browser, session, programme)
     hand_over(browser, report)
     before = workbook_of(browser, report)
-    tell(programme, 2, a=2, b=2, c=2)
+    report_jobs(programme, 2, a=2, b=2, c=2)
     session.commit()
     with app.app_context():
         programme_jobs.make_report(str(report.id))
@@ -175,12 +177,12 @@ def test_it_stays_when_the_worker_runs_its_job_once_more(app, browser, session, 
 
 
 def test_figures_that_are_cleared_leave_the_lines_of_what_has_changed(
-    app, browser, session, programme, tell
+    app, browser, session, programme, report_jobs
 ):
-    tell(programme, 1, a=77)
-    tell(programme, 5, a=80)
+    report_jobs(programme, 1, a=77)
+    report_jobs(programme, 5, a=80)
     hand_over(browser, made(app, browser, session, programme))
-    tell(programme, 11, a=90)
+    report_jobs(programme, 11, a=90)
     later = made(app, browser, session, programme)
 
     def changed_cells():
@@ -222,9 +224,11 @@ def test_what_it_says_of_the_older_aid_of_a_company_goes_with_its_lists(
     assert name not in browser.get("programmes.funder_report", id=report.id).text
 
 
-def test_a_draft_does_not_link_to_figures_that_were_cleared(app, browser, session, programme, tell):
-    tell(programme, 1, a=77)
-    tell(programme, 11, a=80)
+def test_a_draft_does_not_link_to_figures_that_were_cleared(
+    app, browser, session, programme, report_jobs
+):
+    report_jobs(programme, 1, a=77)
+    report_jobs(programme, 11, a=80)
     draft = made(app, browser, session, programme)
     clear(app, session, "figures")
     page = browser.get("programmes.funder_report", id=draft.id)

@@ -22,7 +22,7 @@ def call(make):
 def give(browser, session, company, founder, team):
     """Give the company three days from now, and return the extension."""
 
-    def given(call):
+    def grant_extension(call):
         browser.sign_in(team)
         answers = {
             "organisation": company.display_name, "until": f"{days(3):%Y-%m-%dT%H:%M}",
@@ -31,7 +31,7 @@ def give(browser, session, company, founder, team):
         browser.fill("programmes.extensions", answers, id=call.id)
         return session.scalar(select(DeadlineExtension))
 
-    return given
+    return grant_extension
 
 
 def take_back(browser, call):

@@ -20,7 +20,7 @@ def template(make, cohort):
 
 
 @pytest.fixture
-def given(browser, make, session, cohort, template):
+def milestone(browser, make, session, cohort, template):
     make.Participation(cohort=cohort, state=ParticipationState.ACTIVE)
     browser.sign_in(make.staff("programmes"))
     browser.fill("programmes.give_milestone", id=cohort.id)
@@ -29,29 +29,29 @@ def given(browser, make, session, cohort, template):
 
 @pytest.mark.parametrize("page", ["edit_milestone_template", "edit_milestone"])
 def test_only_a_latecomer_gets_a_milestone_that_was_reworded(
-    browser, make, session, cohort, template, given, page
+    browser, make, session, cohort, template, milestone, page
 ):
-    reworded = given if page == "edit_milestone" else template
+    reworded = milestone if page == "edit_milestone" else template
     browser.fill(f"programmes.{page}", {"title": "Ten customers"}, id=reworded.id)
     late = make.Participation(cohort=cohort, state=ParticipationState.ACTIVE)
     browser.fill("programmes.give_milestone", id=cohort.id)
     holders = session.scalars(select(Milestone.participation_id)).all()
-    assert sorted(holders) == sorted([given.participation_id, late.id])
+    assert sorted(holders) == sorted([milestone.participation_id, late.id])
 
 
 @pytest.mark.both_databases
-def test_a_milestone_outlives_its_template(browser, template, given):
-    assert given.template_id == template.id
+def test_a_milestone_outlives_its_template(browser, template, milestone):
+    assert milestone.template_id == template.id
     browser.send("programmes.remove_milestone_template", id=template.id)
-    assert (given.title, given.template_id) == ("Ten", None)
+    assert (milestone.title, milestone.template_id) == ("Ten", None)
 
 
 def test_the_funder_reads_once_of_one_that_was_dropped_reworded_and_given_again(
-    app, browser, session, cohort, template, given
+    app, browser, session, cohort, template, milestone
 ):
-    browser.fill("programmes.drop_milestone", {"reason": "Wrong title."}, id=given.id)
+    browser.fill("programmes.drop_milestone", {"reason": "Wrong title."}, id=milestone.id)
     browser.fill("programmes.edit_milestone_template", {"title": "Ten customers"}, id=template.id)
-    given.created_at = days(-1)
+    milestone.created_at = days(-1)
     browser.fill("programmes.give_milestone", id=cohort.id)
     period = Period(from_on=days(-20).date(), to_on=days(80).date(), today=days(90).date())
     programme_id = cohort.programme_id

@@ -51,7 +51,7 @@ def code(empty):
         return fresh_code(now=clock.now())
 
 
-def kept(app, *selects):
+def read_values(app, *selects):
     with app.app_context():
         return [db.session.scalar(found) for found in selects]
 
@@ -129,13 +129,16 @@ def test_a_wrong_code_opens_nothing(visitor, code, empty):
     assert "This code does not open the portal." in page.text
     assert "“portal setup-code”" in page.text
     assert page.select_one("input[name=name]")["value"] == "Fjord Media Cluster"
-    assert kept(empty, select(func.count(Cluster.id)), select(func.count(Person.id))) == [0, 0]
+    assert read_values(empty, select(func.count(Cluster.id)), select(func.count(Person.id))) == [
+        0,
+        0,
+    ]
 
 
 def test_a_code_works_for_a_week(visitor, code, at, empty):
     at(datetime.now(UTC) + timedelta(days=7, minutes=1))
     visitor.fill("site.setup", ANSWERS | {"code": code}, expect=422)
-    assert kept(empty, select(func.count(Cluster.id))) == [0]
+    assert read_values(empty, select(func.count(Cluster.id))) == [0]
 
 
 def test_only_the_newest_code_works(visitor, code, empty):
@@ -179,7 +182,10 @@ def test_a_wrong_answer_is_told_at_its_field(visitor, code, empty, subtests):
             assert box["aria-invalid"] == "true"
             told = page.select_one(f"#{box['aria-describedby'].split()[-1]}") or page
             assert words in page.text, told
-    assert kept(empty, select(func.count(Cluster.id)), select(func.count(Person.id))) == [0, 0]
+    assert read_values(empty, select(func.count(Cluster.id)), select(func.count(Person.id))) == [
+        0,
+        0,
+    ]
 
 
 def test_a_portal_is_opened_once(visitor, code, empty):
@@ -189,7 +195,7 @@ def test_a_portal_is_opened_once(visitor, code, empty):
     page = stale.open("POST", "/setup", data=late | ANSWERS | {"code": code}, expect=409)
     assert "This portal has been set up already." in page.text
     stale.open("GET", "/setup", expect=409)
-    assert kept(
+    assert read_values(
         empty,
         select(func.count(Cluster.id)),
         select(func.count(Person.id)),
@@ -274,4 +280,7 @@ def test_of_two_who_open_the_portal_at_once_exactly_one_does(code, empty):
         statuses = sorted(both.map(send, visitors, forms))
     assert statuses[0] == 302
     assert statuses[1] in {409, 422}
-    assert kept(empty, select(func.count(Cluster.id)), select(func.count(Person.id))) == [1, 1]
+    assert read_values(empty, select(func.count(Cluster.id)), select(func.count(Person.id))) == [
+        1,
+        1,
+    ]

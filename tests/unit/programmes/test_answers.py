@@ -13,7 +13,7 @@ from portal.programmes.rules import applications as application_rules
 CHOICES = [{"code": "no", "en": "Norway", "nb": "Norge"}, {"code": "eu", "en": "EU", "nb": "EU"}]
 
 
-def asked(kind: str, **more) -> Question:
+def make_question(kind: str, **more) -> Question:
     values = {"key": kind, "required": True, "options": [], "word_limit": None} | more
     return Question(kind=QuestionKind.of(kind), **values)
 
@@ -42,27 +42,27 @@ def asked(kind: str, **more) -> Question:
     ],
 )
 def test_numbers_are_understood_as_people_write_them(typed, kept):
-    value = answer_values.read(asked("number"), typed)
+    value = answer_values.read(make_question("number"), typed)
     assert value == kept
-    assert answer_rules.format_error(asked("number"), value) is None
+    assert answer_rules.format_error(make_question("number"), value) is None
 
 
 def test_money_has_no_thousandths():
     """What would be asked about another number can only be thousands."""
-    value = answer_values.read(asked("number", unit="NOK"), "14.900")
+    value = answer_values.read(make_question("number", unit="NOK"), "14.900")
     assert value == "14900"
-    assert answer_rules.format_error(asked("number", unit="NOK"), value) is None
+    assert answer_rules.format_error(make_question("number", unit="NOK"), value) is None
 
 
 def test_a_table_whose_columns_are_gone_is_asked_again():
-    table = asked("rows", options=CHOICES)
+    table = make_question("rows", options=CHOICES)
     assert answer_rules.submission_error(table, [{"no": "", "eu": "5"}]) is None
     assert answer_rules.submission_error(table, [{"asia": "5"}]) is answer_rules.MISSING
 
 
 @pytest.mark.parametrize(("kind", "gone"), [("single", "asia"), ("multiple", ["asia"])])
 def test_a_choice_that_is_gone_is_no_answer(kind, gone):
-    progress = answer_rules.progress([asked(kind, options=CHOICES)], {kind: gone})
+    progress = answer_rules.progress([make_question(kind, options=CHOICES)], {kind: gone})
     assert (progress.answered, [lack.reason for lack in progress.lacks]) == (
         0,
         [answer_rules.MISSING],
@@ -71,11 +71,11 @@ def test_a_choice_that_is_gone_is_no_answer(kind, gone):
 
 @pytest.mark.parametrize("question", [{"kind": "amount"}, {"kind": "number"}])
 def test_money_of_another_currency_is_not_taken_for_ours(question):
-    euro = asked(**question, unit="EUR")
+    euro = make_question(**question, unit="EUR")
     assert answer_values.read(euro, "€ 5 000") == answer_values.read(euro, "5000 EUR") == "5000"
     for currency, typed in (("EUR", "5000 kr"), ("NOK", "5000 €")):
-        kept = answer_values.read(asked(**question, unit=currency), typed)
-        reason = answer_rules.format_error(asked(**question, unit=currency), kept)
+        kept = answer_values.read(make_question(**question, unit=currency), typed)
+        reason = answer_rules.format_error(make_question(**question, unit=currency), kept)
         assert reason.text == "Write the amount in %(currency)s. You wrote “%(typed)s”."
         assert reason.values == {"currency": currency, "typed": typed}
 
@@ -85,8 +85,8 @@ def test_money_of_another_currency_is_not_taken_for_ours(question):
     ["ca 1,2 mill", "1,200", "1.200", "1e6", "NaN", "inf", "--5", "1,2,3", "٣", "9" * 16, "0x10"],
 )
 def test_what_may_be_meant_otherwise_is_asked_again_and_quoted(typed):
-    value = answer_values.read(asked("number"), typed)
-    reason = answer_rules.format_error(asked("number"), value)
+    value = answer_values.read(make_question("number"), typed)
+    reason = answer_rules.format_error(make_question("number"), value)
     assert reason.text == "Write a number, such as 1 200 000. You wrote “%(typed)s”."
     assert reason.values == {"typed": typed}
 
@@ -105,9 +105,9 @@ def test_what_may_be_meant_otherwise_is_asked_again_and_quoted(typed):
     ],
 )
 def test_days_are_days_of_the_calendar(typed, kept, fine):
-    value = answer_values.read(asked("date"), typed)
+    value = answer_values.read(make_question("date"), typed)
     assert value == kept
-    assert (answer_rules.format_error(asked("date"), value) is None) is fine
+    assert (answer_rules.format_error(make_question("date"), value) is None) is fine
 
 
 @pytest.mark.parametrize(
@@ -128,9 +128,9 @@ def test_days_are_days_of_the_calendar(typed, kept, fine):
     ],
 )
 def test_links_lead_to_pages_on_the_web(typed, kept, fine):
-    value = answer_values.read(asked("link"), typed)
+    value = answer_values.read(make_question("link"), typed)
     assert value == kept
-    assert (answer_rules.format_error(asked("link"), value) is None) is fine
+    assert (answer_rules.format_error(make_question("link"), value) is None) is fine
 
 
 @pytest.mark.parametrize(
@@ -149,9 +149,9 @@ def test_links_lead_to_pages_on_the_web(typed, kept, fine):
     ],
 )
 def test_addresses_and_amounts_are_read_as_people_write_them(kind, typed, kept, fine):
-    value = answer_values.read(asked(kind), typed)
+    value = answer_values.read(make_question(kind), typed)
     assert value == kept
-    assert (answer_rules.format_error(asked(kind), value) is None) is fine
+    assert (answer_rules.format_error(make_question(kind), value) is None) is fine
 
 
 @pytest.mark.parametrize(
@@ -160,16 +160,16 @@ def test_addresses_and_amounts_are_read_as_people_write_them(kind, typed, kept, 
 )
 @pytest.mark.parametrize("typed", ["", "   ", None, [], "\x00"])
 def test_nothing_is_no_answer(kind, typed):
-    assert answer_values.read(asked(kind, options=CHOICES), typed) is None
+    assert answer_values.read(make_question(kind, options=CHOICES), typed) is None
 
 
 def test_texts_keep_their_paragraphs_and_lines_do_not():
-    assert answer_values.read(asked("long"), " One.\r\n\r\nTwo.  ") == "One.\n\nTwo."
-    assert answer_values.read(asked("short"), " One.\r\n Two.  ") == "One. Two."
+    assert answer_values.read(make_question("long"), " One.\r\n\r\nTwo.  ") == "One.\n\nTwo."
+    assert answer_values.read(make_question("short"), " One.\r\n Two.  ") == "One. Two."
 
 
 def test_choices_are_kept_once_in_the_order_of_the_question():
-    question = asked("multiple", options=CHOICES)
+    question = make_question("multiple", options=CHOICES)
     assert answer_values.read(question, ["eu", "no", "eu"]) == ["no", "eu"]
     assert answer_values.read(question, []) is None
     assert answer_rules.format_error(question, ["no", "eu"]) is None
@@ -189,7 +189,7 @@ def test_choices_are_kept_once_in_the_order_of_the_question():
     ],
 )
 def test_only_what_is_offered_can_be_chosen(kind, value, fine):
-    error = answer_rules.format_error(asked(kind, options=CHOICES), value)
+    error = answer_rules.format_error(make_question(kind, options=CHOICES), value)
     assert (error is None) is fine
 
 
@@ -203,11 +203,11 @@ def test_only_what_is_offered_can_be_chosen(kind, value, fine):
     ],
 )
 def test_no_answer_is_longer_than_any_answer_may_be(kind, length, fine):
-    assert (answer_rules.format_error(asked(kind), "x" * length) is None) is fine
+    assert (answer_rules.format_error(make_question(kind), "x" * length) is None) is fine
 
 
 def test_words_are_what_stands_between_spaces():
-    question = asked("long", word_limit=3)
+    question = make_question("long", word_limit=3)
     assert answer_rules.too_wordy(question, "one two\nthree") is None
     reason = answer_rules.too_wordy(question, "one two  three - four")
     assert (reason.text, reason.values) == (
@@ -218,10 +218,10 @@ def test_words_are_what_stands_between_spaces():
 
 def test_progress_counts_answers_and_names_what_keeps_a_draft_from_being_sent():
     questions = [
-        asked("short"),
-        asked("long", word_limit=1),
-        asked("number", required=False),
-        asked("yesno"),
+        make_question("short"),
+        make_question("long", word_limit=1),
+        make_question("number", required=False),
+        make_question("yesno"),
     ]
     progress = answer_rules.progress(questions, {"short": "Yes.", "long": "Too long"})
     assert (progress.answered, progress.total, progress.ready) == (2, 4, False)
@@ -233,7 +233,7 @@ def test_progress_counts_answers_and_names_what_keeps_a_draft_from_being_sent():
 
 
 def test_what_is_sent_names_every_question_and_has_a_checksum_of_its_own():
-    questions = [asked("short"), asked("number", required=False)]
+    questions = [make_question("short"), make_question("number", required=False)]
     frozen = answer_rules.frozen_answers(questions, {"short": "Ærlig", "gone": "old"})
     assert frozen == {"short": "Ærlig", "number": None}
     assert answer_rules.checksum(frozen) == answer_rules.checksum(

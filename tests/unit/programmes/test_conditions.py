@@ -9,7 +9,7 @@ from portal.programmes.rules.conditions import applicable_questions, conditions,
 COUNTRIES = [{"code": "no", "en": "Norway", "nb": "Norge"}, {"code": "eu", "en": "EU", "nb": "EU"}]
 
 
-def asked(key: str, kind: str = "short", depends: str = ":", **more) -> Question:
+def make_question(key: str, kind: str = "short", depends: str = ":", **more) -> Question:
     source, code = depends.split(":")
     values = {"required": True, "options": [], "condition_key": source, "condition_code": code}
     return Question(key=key, kind=QuestionKind.of(kind), **values | more)
@@ -20,10 +20,10 @@ def keys(questions) -> str:
 
 
 QUESTIONS = [
-    asked("customers", "yesno"),
-    asked("where", "multiple", "customers:yes", options=COUNTRIES),
-    asked("port", depends="where:eu"),
-    asked("end"),
+    make_question("customers", "yesno"),
+    make_question("where", "multiple", "customers:yes", options=COUNTRIES),
+    make_question("port", depends="where:eu"),
+    make_question("end"),
 ]
 
 
@@ -49,8 +49,8 @@ def test_a_question_is_asked_when_the_answer_it_depends_on_is_given_and_asked(va
 )
 def test_a_condition_that_nothing_can_meet_asks_always(depends):
     questions = [
-        asked("customers", "yesno"), asked("text"), asked("x", depends=depends),
-        asked("later", "yesno"),
+        make_question("customers", "yesno"), make_question("text"),
+        make_question("x", depends=depends), make_question("later", "yesno"),
     ]  # fmt: skip
     assert "x" in keys(applicable_questions(questions, {}))
     assert not conditions(questions)

@@ -34,7 +34,7 @@ def granted(session, company):
     return session.scalar(total.where(AidEntry.organisation_id == company.id))
 
 
-def told(why):
+def expect_refusal(why):
     """Expect that a company is refused for a reason, and told whom to turn to."""
     return pytest.raises(
         Refused, match="Write to us", check=lambda error: why in error.reason.values["reason"].text
@@ -46,7 +46,7 @@ def test_aid_comes_with_the_place_as_long_as_there_is_room(
 ):
     [ola, liv] = actions.register(stand, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
     assert granted(session, company) == 4_000_00
-    with told("has room for"):
+    with expect_refusal("has room for"):
         actions.register(stand, "Per Moe", by=coordinator, organisation=company)
     actions(delegates.withdraw, ola, by=coordinator)
     assert granted(session, company) == 2_000_00
@@ -81,7 +81,7 @@ def test_a_company_declares_before_somebody_is_registered_again(
 
 
 def test_nothing_is_given_before_earlier_aid_is_known(actions, stand, company, coordinator):
-    with told("Nobody has confirmed yet"):
+    with expect_refusal("Nobody has confirmed yet"):
         actions.register(stand, "Ola Vik", by=coordinator, organisation=company)
 
 
@@ -106,7 +106,7 @@ def test_a_place_is_offered_though_its_aid_does_not_fit_yet(
     [liv] = actions.register(stand, "Liv Dal", by=coordinator, organisation=company)
     actions(delegates.cancel, first, reason="He is ill.", by=staff)
     assert session.scalar(select(AidHold.cents)) is None
-    with told("has room for"):
+    with expect_refusal("has room for"):
         actions(delegates.accept, liv, by=coordinator)
 
 

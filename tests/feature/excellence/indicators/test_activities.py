@@ -53,20 +53,20 @@ def test_a_month_that_just_began_lacks_no_news_yet(read, make, at):
 
 
 def test_a_story_about_a_member_in_two_languages_counts_once(read, make):
-    def tell(days, language, title, *about):
+    def publish_story(days, language, title, *about):
         day = NOW - timedelta(days=days)
         make.story(
             language=language, title=title, success=True, published_at=day, organisations=[*about]
         )
 
     nordlys, fjord = make.Organisation(), make.Organisation()
-    tell(10, "en", "They sell in Berlin", nordlys)
-    tell(9, "nb", "De selger i Berlin", nordlys)
+    publish_story(10, "en", "They sell in Berlin", nordlys)
+    publish_story(9, "nb", "De selger i Berlin", nordlys)
     assert read("success_stories") == (1, ["They sell in Berlin"])
-    tell(8, "nb", "De selger i Paris", nordlys)
-    tell(7, "en", "They sell in Rome", fjord)
-    tell(6, "nb", "Uten navn")
-    tell(5, "en", "Without a name")
+    publish_story(8, "nb", "De selger i Paris", nordlys)
+    publish_story(7, "en", "They sell in Rome", fjord)
+    publish_story(6, "nb", "Uten navn")
+    publish_story(5, "en", "Without a name")
     assert read("success_stories")[0] == 5
 
 

@@ -51,7 +51,7 @@ def work(app, session):
 
     def come_round():
         session.commit()
-        while waiting := {id: told for id, told in asked(session).items() if id not in done}:
+        while waiting := {id: told for id, told in letter_jobs(session).items() if id not in done}:
             with app.app_context():
                 for arguments in waiting.values():
                     meeting_jobs.write_to_members(**arguments)
@@ -61,7 +61,7 @@ def work(app, session):
     return come_round
 
 
-def asked(session):
+def letter_jobs(session):
     """Return what the worker is asked to write, by job."""
     session.rollback()
     rows = select(Job.id, Job.arguments).where(Job.name == "body_meetings.write")

@@ -25,7 +25,7 @@ def proposal(**more):
 
 
 @pytest.fixture
-def asked(browser, session, board, people):
+def poll(browser, session, board, people):
     browser.sign_in(people[0])
     given = proposal()
     for _time in range(2):  # who goes back in the browser has the same words there
@@ -66,7 +66,7 @@ def close(app, at):
 
 
 def test_a_proposal_that_cannot_be_counted_holds_up_no_other(
-    app, at, browser, session, asked, rent, people, monkeypatch
+    app, at, browser, session, poll, rent, people, monkeypatch
 ):
     later = ask_to_replace(browser, session, rent, people)
     later.closes_at += timedelta(minutes=1)
@@ -76,49 +76,49 @@ def test_a_proposal_that_cannot_be_counted_holds_up_no_other(
     with pytest.raises(ValueError, match="odd"):
         close(app, at)
     session.expire_all()
-    assert (asked.state, later.state) == ("open", "no_quorum")
+    assert (poll.state, later.state) == ("open", "no_quorum")
 
 
 @pytest.mark.both_databases
 @pytest.mark.parametrize(("corrects", "state"), [("", "decided"), ("y", "no_quorum")])
 def test_it_keeps_its_quorum_unless_that_was_wrong(
-    app, at, browser, session, make, asked, people, corrects, state
+    app, at, browser, session, make, poll, people, corrects, state
 ):
-    all_answer(browser, people[:2], asked, "yes")
+    all_answer(browser, people[:2], poll, "yes")
     browser.sign_in(make.staff("membership"))
     browser.fill("governance.edit_body", {"quorum_percent": "90"}, slug="styret")
     more = {"corrects_quorum": corrects} if corrects else {}
     browser.fill("governance.edit_body", {"quorum_percent": "100"} | more, slug="styret")
     close(app, at)
     session.expire_all()
-    assert asked.state == state
+    assert poll.state == state
 
 
 def test_who_answers_needs_a_second_factor_but_steps_out_without(
-    browser, session, board, asked, people
+    browser, session, board, poll, people
 ):
     board.kind = "advisory_board"  # whose seats ask for none
     session.scalars(select(Cluster)).one().factors_from = days(-1)
-    answer(browser, people[1], asked, "yes", expect=403)
-    page = browser.get("governance.procedure", id=asked.id).main
+    answer(browser, people[1], poll, "yes", expect=403)
+    page = browser.get("governance.procedure", id=poll.id).main
     assert "Set it up" in page.text
     assert not page.select("[name=choice][value=yes]")
-    answer(browser, people[2], asked, "stepped_out")
+    answer(browser, people[2], poll, "stepped_out")
     people[1].factor_since = days(-1)
-    answer(browser, people[1], asked, "yes")
+    answer(browser, people[1], poll, "yes")
 
 
-def test_all_answer_and_it_is_resolved(browser, session, asked, people, mails):
+def test_all_answer_and_it_is_resolved(browser, session, poll, people, mails):
     assert {each.recipient for each in mails()} == {person.email for person in people}
     for person, choice in zip(people, ("yes", "no", "yes"), strict=True):
-        answer(browser, person, asked, choice)
+        answer(browser, person, poll, choice)
     browser.sign_in(people[0])
-    browser.press("governance.procedure", "Count the answers", id=asked.id)
+    browser.press("governance.procedure", "Count the answers", id=poll.id)
     made = session.scalars(select(Resolution)).one()
-    assert (asked.state, made.outcome, made.text) == (
+    assert (poll.state, made.outcome, made.text) == (
         WrittenState.DECIDED, "adopted", "The board rents the hall.",
     )  # fmt: skip
-    answer(browser, people[1], asked, "yes", expect=409)
+    answer(browser, people[1], poll, "yes", expect=409)
 
 
 @pytest.mark.parametrize(
@@ -130,10 +130,10 @@ def test_all_answer_and_it_is_resolved(browser, session, asked, people, mails):
     ],
 )
 def test_everybody_who_was_asked_hears_what_came_of_it(
-    app, at, browser, asked, people, mails, choices, subject, told
+    app, at, browser, poll, people, mails, choices, subject, told
 ):
     for person, choice in zip(people, choices, strict=False):
-        answer(browser, person, asked, choice)
+        answer(browser, person, poll, choice)
     mails()
     close(app, at)
     heard = {letter.recipient for letter in mails() if letter.subject == subject}
@@ -158,47 +158,47 @@ def test_who_answers_reads_who_would_see_to_it(browser, session, board, people):
     assert f"Who sees to it: {people[1].name}" in page.main.text
 
 
-def test_it_stays_open_while_somebody_can_answer(browser, asked, people):
-    answer(browser, people[0], asked, "yes")
-    page = browser.send("governance.close_procedure", id=asked.id, expect=409)
+def test_it_stays_open_while_somebody_can_answer(browser, poll, people):
+    answer(browser, people[0], poll, "yes")
+    page = browser.send("governance.close_procedure", id=poll.id, expect=409)
     assert "Some have not answered." in page.text
 
 
-def test_where_too_few_answer_nothing_is_resolved(app, at, browser, session, asked, people):
-    answer(browser, people[0], asked, "yes")
+def test_where_too_few_answer_nothing_is_resolved(app, at, browser, session, poll, people):
+    answer(browser, people[0], poll, "yes")
     close(app, at)
     session.expire_all()
-    assert asked.state is WrittenState.NO_QUORUM
+    assert poll.state is WrittenState.NO_QUORUM
     assert session.scalar(select(Resolution)) is None
 
 
-def test_a_tie_adopts_nothing(app, at, browser, session, asked, people):
+def test_a_tie_adopts_nothing(app, at, browser, session, poll, people):
     for person, choice in zip(people, ("yes", "no", "abstain"), strict=True):
-        answer(browser, person, asked, choice)
+        answer(browser, person, poll, choice)
     close(app, at)
     session.expire_all()
-    assert asked.resolution.outcome == "rejected"
+    assert poll.resolution.outcome == "rejected"
 
 
 def test_who_steps_out_reads_the_title_alone_and_is_not_counted(
-    app, at, browser, session, asked, people
+    app, at, browser, session, poll, people
 ):
     kari, per, eva = people
-    answer(browser, kari, asked, "yes")
+    answer(browser, kari, poll, "yes")
     browser.sign_in(per)
-    page = browser.get("governance.procedure", id=asked.id)
+    page = browser.get("governance.procedure", id=poll.id)
     [button] = [each for each in page.select("form button") if "step out" in each.text]
     assert "Step out" in button.find_parent("form")["data-confirm"]
-    browser.press("governance.procedure", "step out", id=asked.id)
-    page = browser.get("governance.procedure", id=asked.id)
+    browser.press("governance.procedure", "step out", id=poll.id)
+    page = browser.get("governance.procedure", id=poll.id)
     for said in ("A hall", "Has an interest and steps out", "let you back in"):
         assert said in page.select_one("main").text
     for secret in ("The board rents the hall.", "Kari Lie"):
         assert secret not in page.select_one("main").text
-    answer(browser, per, asked, "yes")  # from a page that was still open
-    assert asked.title in browser.get("governance.meetings", slug="styret").text
+    answer(browser, per, poll, "yes")  # from a page that was still open
+    assert poll.title in browser.get("governance.meetings", slug="styret").text
     for person in (kari, eva):
-        answer(browser, person, asked, "yes")
+        answer(browser, person, poll, "yes")
     close(app, at)
     session.expire_all()
     made = session.scalars(select(Resolution)).one()
@@ -209,76 +209,76 @@ def test_who_steps_out_reads_the_title_alone_and_is_not_counted(
     browser.get("governance.resolution", id=made.id)
 
 
-def test_who_has_no_vote_is_not_asked_and_does_not_answer(browser, asked, elect, people):
+def test_who_has_no_vote_is_not_asked_and_does_not_answer(browser, poll, elect, people):
     watches = elect("Ida Rud", "observer", votes=False)
     stands_in = elect("Dina Vik", deputy_of=elect("Tor Aas"))
     for seat in (watches, stands_in):
-        answer(browser, seat.person, asked, "yes", expect=403)
-        assert asked.title not in browser.get("site.desk").text
+        answer(browser, seat.person, poll, "yes", expect=403)
+        assert poll.title not in browser.get("site.desk").text
 
 
 def test_an_answer_counts_though_its_giver_has_another_term_or_role_since(
-    browser, session, make, asked, people
+    browser, session, make, poll, people
 ):
     kari, per, eva = people
     for person in people:
-        answer(browser, person, asked, "yes")
+        answer(browser, person, poll, "yes")
     browser.sign_in(make.staff("membership"))
     [term] = session.scalars(select(BodySeat).filter_by(person_id=per.id)).all()
     browser.fill("governance.hand_on_seat", id=term.id)
     browser.fill("governance.appoint", {"email": eva.email, "role": "chair"}, slug="styret")
-    answer(browser, eva, asked, "no")  # in place of the first
+    answer(browser, eva, poll, "no")  # in place of the first
     browser.sign_in(kari)
-    browser.press("governance.procedure", "Count the answers", id=asked.id)
-    page = browser.get("governance.procedure", id=asked.id)
+    browser.press("governance.procedure", "Count the answers", id=poll.id)
+    page = browser.get("governance.procedure", id=poll.id)
     assert [each.text for each in page.select("aside .status")] == ["Against", "For", "For"]
-    assert asked.resolution.outcome == "adopted"
+    assert poll.resolution.outcome == "adopted"
 
 
-def test_it_can_be_taken_back(browser, asked, people, mails):
+def test_it_can_be_taken_back(browser, poll, people, mails):
     mails()
-    browser.fill("governance.cancel_procedure", {"reason": "Sold."}, id=asked.id)
+    browser.fill("governance.cancel_procedure", {"reason": "Sold."}, id=poll.id)
     assert all("Sold." in each.text for each in mails())
-    answer(browser, people[1], asked, "yes", expect=409)
+    answer(browser, people[1], poll, "yes", expect=409)
 
 
-def test_the_desk_asks_until_somebody_has_answered(browser, asked, people):
+def test_the_desk_asks_until_somebody_has_answered(browser, poll, people):
     browser.sign_in(people[1])
     assert "Answer in writing: A hall" in browser.get("site.desk").text
-    answer(browser, people[1], asked, "no")
+    answer(browser, people[1], poll, "no")
     assert "Answer in writing: A hall" not in browser.get("site.desk").text
 
 
-def test_what_was_answered_stands_in_the_form(browser, asked, people):
+def test_what_was_answered_stands_in_the_form(browser, poll, people):
     browser.sign_in(people[1])
     given = {"choice": "no", "comment": "Too large."}
-    browser.send("governance.answer_in_writing", given, id=asked.id)
-    page = browser.get("governance.procedure", id=asked.id)
+    browser.send("governance.answer_in_writing", given, id=poll.id)
+    page = browser.get("governance.procedure", id=poll.id)
     assert page.select_one("[name=choice][checked]")["value"] == "no"
     assert page.select_one("[name=comment]").text.strip() == "Too large."
 
 
-def test_who_stepped_out_by_mistake_is_let_back(browser, asked, people):
-    answer(browser, people[1], asked, "stepped_out")
+def test_who_stepped_out_by_mistake_is_let_back(browser, poll, people):
+    answer(browser, people[1], poll, "stepped_out")
     browser.sign_in(people[0])
-    browser.press("governance.procedure", "Let back in Per Dahl", id=asked.id)
-    answer(browser, people[1], asked, "yes")
+    browser.press("governance.procedure", "Let back in Per Dahl", id=poll.id)
+    answer(browser, people[1], poll, "yes")
 
 
-def test_once_its_time_is_over_no_answer_is_asked_for(at, browser, asked, people):
+def test_once_its_time_is_over_no_answer_is_asked_for(at, browser, poll, people):
     at(clock.now() + timedelta(days=4))
     browser.sign_in(people[1])
-    assert not browser.get("governance.procedure", id=asked.id).select("[name=choice]")
-    browser.get("governance.answer_in_writing", id=asked.id, expect={302, 303})
+    assert not browser.get("governance.procedure", id=poll.id).select("[name=choice]")
+    browser.get("governance.answer_in_writing", id=poll.id, expect={302, 303})
 
 
-def test_once_its_time_is_over_it_is_counted_and_not_taken_back(at, browser, asked, people):
+def test_once_its_time_is_over_it_is_counted_and_not_taken_back(at, browser, poll, people):
     at(clock.now() + timedelta(days=4))
     browser.sign_in(people[0])
-    page = browser.get("governance.procedure", id=asked.id)
+    page = browser.get("governance.procedure", id=poll.id)
     assert "Count the answers" in page.text
     assert "Take it back" not in page.text
-    page = browser.send("governance.cancel_procedure", {"reason": "Late."}, id=asked.id, expect=409)
+    page = browser.send("governance.cancel_procedure", {"reason": "Late."}, id=poll.id, expect=409)
     assert "The time to answer is over." in page.text
 
 
@@ -325,7 +325,7 @@ def test_who_may_not_read_the_earlier_one_reads_its_number(browser, session, mak
     assert "Rent" not in said
 
 
-def test_who_gets_a_seat_meanwhile_is_asked_once(browser, make, asked, people, mails):
+def test_who_gets_a_seat_meanwhile_is_asked_once(browser, make, poll, people, mails):
     mails()
     browser.sign_in(make.staff("membership"))
     late = make.Person()
@@ -428,48 +428,48 @@ def test_it_is_resolved_on_its_last_day_though_it_is_counted_in_the_next_year(
 
 
 def test_what_was_counted_early_still_names_those_who_answered(
-    at, browser, session, asked, people, elect
+    at, browser, session, poll, people, elect
 ):
-    all_answer(browser, people, asked, "yes")
-    browser.press("governance.procedure", "Count the answers", id=asked.id)
+    all_answer(browser, people, poll, "yes")
+    browser.press("governance.procedure", "Count the answers", id=poll.id)
     session.scalars(select(BodySeat).filter_by(person_id=people[2].id)).one().ends_at = days(1)
     elect("Tor Aas", starts_at=days(1))
     at(clock.now() + timedelta(days=4))
     browser.sign_in(people[0])
-    page = browser.get("governance.procedure", id=asked.id)
+    page = browser.get("governance.procedure", id=poll.id)
     names = [each.text for each in page.select("aside strong")]
     assert names == ["Eva Moe", "Kari Lie", "Per Dahl"]
 
 
 @pytest.mark.on_postgresql
 def test_answers_that_somebody_counts_while_the_job_runs_are_counted_once(
-    app, at, browser, session, asked, people
+    app, at, browser, session, poll, people
 ):
-    all_answer(browser, people, asked, "yes")
+    all_answer(browser, people, poll, "yes")
 
     def count():
         browser.sign_in(people[0])
-        browser.press("governance.procedure", "Count the answers", id=asked.id)
+        browser.press("governance.procedure", "Count the answers", id=poll.id)
 
     with meanwhile(app, count, after=(queries, "due")):
         close(app, at)
-    assert session.scalars(select(Resolution)).one() is asked.resolution
+    assert session.scalars(select(Resolution)).one() is poll.resolution
 
 
 @pytest.mark.parametrize("choices", [("yes", "no", "yes"), ("yes",)])
 def test_what_was_counted_keeps_who_was_asked(
-    app, at, browser, make, asked, board, people, elect, choices
+    app, at, browser, make, poll, board, people, elect, choices
 ):
     for person, choice in zip(people, choices, strict=False):
-        answer(browser, person, asked, choice)
+        answer(browser, person, poll, choice)
     close(app, at)
     browser.sign_in(make.staff("membership"))
-    before = browser.get("governance.procedure", id=asked.id).aside.text
+    before = browser.get("governance.procedure", id=poll.id).aside.text
     assert "Per Dahl" in before
     elect("Tor Aas", starts_at=days(-30))
-    assert browser.get("governance.procedure", id=asked.id).aside.text == before
+    assert browser.get("governance.procedure", id=poll.id).aside.text == before
     browser.fill("governance.edit_body", {"rivals": "y"}, slug=board.slug)
-    assert browser.get("governance.procedure", id=asked.id).aside.text == before
+    assert browser.get("governance.procedure", id=poll.id).aside.text == before
 
 
 @pytest.mark.both_databases
@@ -492,7 +492,7 @@ def test_its_paper_is_for_the_board_but_for_who_stepped_out(browser, session, ma
     browser.open("GET", link, expect=404)
 
 
-def test_the_rules_on_competition_wait_until_it_is_counted(browser, make, asked, board):
+def test_the_rules_on_competition_wait_until_it_is_counted(browser, make, poll, board):
     browser.sign_in(make.staff("membership"))
     page = browser.fill("governance.edit_body", {"rivals": "y"}, slug=board.slug, expect=422)
     assert "once it is counted" in page.select_one("#rivals-error").text

@@ -8,7 +8,7 @@ from portal.models import PriceBand
 YEAR = ("2026-01-01", "2027-01-01")
 
 
-def told(page):
+def table_rows(page):
     return [
         [cell.get_text(" ", strip=True) for cell in row.select("td, th")]
         for row in page.select("tbody tr")
@@ -29,7 +29,7 @@ def test_each_kind_tells_its_members_of_today_and_its_prices(
     silver.open_to_apply = False
     make.MembershipTier(code="bronze", name_en="Bronze", rank=3)
     browser.sign_in(make.staff("membership"))
-    assert told(browser.get("members.tiers")) == [
+    assert table_rows(browser.get("members.tiers")) == [
         [
             "Gold",
             "2",
@@ -45,4 +45,4 @@ def test_kinds_of_one_rank_stand_in_the_order_in_which_they_were_added(browser, 
     for number, name in ((2, "Later"), (1, "Earlier")):
         make.MembershipTier(id=UUID(int=number), name_en=name)
     browser.sign_in(make.staff("membership"))
-    assert [row[0] for row in told(browser.get("members.tiers"))] == ["Earlier", "Later"]
+    assert [row[0] for row in table_rows(browser.get("members.tiers"))] == ["Earlier", "Later"]

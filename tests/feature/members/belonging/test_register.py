@@ -22,7 +22,7 @@ YEAR = ("2026-01-01", "2027-01-01")
 FIRST = date(2024, 1, 1)
 
 
-def told(page):
+def table_rows(page):
     return [
         [cell.get_text(" ", strip=True) for cell in row.select("td, th")][:4]
         for row in page.select("tbody tr")
@@ -38,16 +38,16 @@ def test_a_day_of_the_past_is_told_as_it_was(browser, session, make, member, gol
     name, other = row.organisation.display_name, gone.organisation.display_name
     browser.sign_in(make.staff("membership"))
     page = browser.get("members.member_register", day="2024-06-30")
-    assert told(page) == [["1", name, "Silver", "Active"], ["2", other, "Silver", "Active"]]
+    assert table_rows(page) == [["1", name, "Silver", "Active"], ["2", other, "Silver", "Active"]]
     page = browser.get("members.member_register", day="2024-09-01")
-    assert told(page) == [["1", name, "Gold", "Active"]]
+    assert table_rows(page) == [["1", name, "Gold", "Active"]]
     page = browser.get("members.member_register", day="2024-09-01", show="all")
-    assert told(page)[1] == ["2", other, "Silver", "Resigned"]
+    assert table_rows(page)[1] == ["2", other, "Silver", "Resigned"]
     page = browser.get("members.member_register", day="2024-09-01", tier="silver")
     assert "Nobody fits" in page.main.text
     page = browser.get("members.member_register", day="2025-02-01", show="grace")
-    assert told(page) == [["1", name, "Gold", "Renewal due"]]
-    assert told(browser.get("members.member_register", day="2023-12-31")) == []
+    assert table_rows(page) == [["1", name, "Gold", "Renewal due"]]
+    assert table_rows(browser.get("members.member_register", day="2023-12-31")) == []
 
 
 def test_a_day_that_is_none_is_said_to_be_none(browser, make, subtests):

@@ -24,7 +24,7 @@ def _today(time_machine):
 
 
 @pytest.fixture
-def asked(browser, session, make, silver, gold):
+def request_tier(browser, session, make, silver, gold):
     """Let a representative ask for Gold, and return what was asked."""
 
     def ask(row, takes=AT_ONCE, tier=gold):
@@ -45,12 +45,12 @@ def kinds(session, row):
 
 
 def test_a_kind_is_asked_for_with_its_price_and_staff_agree_with_one_press(
-    browser, session, make, member, asked, letters, silver, gold
+    browser, session, make, member, request_tier, letters, silver, gold
 ):
     make.TierPrice(tier=gold, price_ore=1_800_000)
     row, staff = member(YEAR), make.staff("membership")
     where = {"slug": row.organisation.slug}
-    wish = asked(row)
+    wish = request_tier(row)
     assert (wish.price_ore, wish.takes) == (1_800_000, TierRequestTakes.AT_ONCE)
     page = browser.get("members.membership", **where).main.text
     assert "With us" in page
@@ -71,12 +71,12 @@ def test_a_kind_is_asked_for_with_its_price_and_staff_agree_with_one_press(
 
 
 def test_who_asked_hears_of_it_and_so_do_those_who_hear_of_the_membership(
-    browser, session, make, member, asked, letters
+    browser, session, make, member, request_tier, letters
 ):
     row = member(YEAR)
     chair = make.colleague(row.organisation)
     make.colleague(row.organisation, "member", email="plain@example.org")
-    wish = asked(row)
+    wish = request_tier(row)
     browser.sign_in(make.staff("membership"))
     browser.fill("members.decline_tier_request", {"reason": "Gold is full."}, id=wish.id)
     session.expire_all()
@@ -90,10 +90,10 @@ def test_who_asked_hears_of_it_and_so_do_those_who_hear_of_the_membership(
 
 @pytest.mark.parametrize("tier", ["silver", "gold"])
 def test_the_next_period_is_of_the_kind_that_was_asked_for(
-    browser, session, member, make, asked, request, silver, tier
+    browser, session, member, make, request_tier, request, silver, tier
 ):
     wanted, row = request.getfixturevalue(tier), member(YEAR)
-    wish = asked(row, NEXT, wanted)
+    wish = request_tier(row, NEXT, wanted)
     browser.sign_in(make.staff("membership"))
     browser.fill("members.tier_request", {}, id=wish.id)
     assert kinds(session, row) == [
@@ -107,25 +107,25 @@ def test_the_next_period_is_of_the_kind_that_was_asked_for(
 
 
 def test_a_period_that_is_renewed_already_changes_its_kind(
-    browser, session, member, make, asked, silver, gold
+    browser, session, member, make, request_tier, silver, gold
 ):
     row = member(YEAR, ("2027-01-01", "2028-01-01"))
-    wish = asked(row, NEXT)
+    wish = request_tier(row, NEXT)
     browser.sign_in(make.staff("membership"))
     browser.fill("members.tier_request", {}, id=wish.id)
     assert [each[0] for each in kinds(session, row)] == [silver.id, gold.id]
 
 
 def test_who_lapsed_asks_for_a_period_from_today_and_hears_of_it_once(
-    browser, session, member, make, asked, silver, run_job_on, letters
+    browser, session, member, make, request_tier, silver, run_job_on, letters
 ):
     row = member(("2025-01-01", "2026-01-01"))
-    wish = asked(row, NEXT, silver)
+    wish = request_tier(row, NEXT, silver)
     browser.sign_in(make.staff("membership"))
     browser.fill("members.tier_request", {}, id=wish.id)
     assert kinds(session, row)[1] == (silver.id, date(2026, 6, 10), date(2027, 1, 1))
     browser.press("members.membership", "Take the last period back", slug=row.organisation.slug)
-    again = asked(row, NEXT, silver)
+    again = request_tier(row, NEXT, silver)
     browser.sign_in(make.staff("membership"))
     browser.fill("members.tier_request", {}, id=again.id)
     run_job_on(announce_status_changes, "2026-06-11")
@@ -133,12 +133,12 @@ def test_who_lapsed_asks_for_a_period_from_today_and_hears_of_it_once(
 
 
 def test_where_two_decide_the_second_carries_it_out(
-    browser, session, make, member, asked, silver, gold
+    browser, session, make, member, request_tier, silver, gold
 ):
     gold.two_approve = True
     session.commit()
     row = member(YEAR)
-    wish = asked(row)
+    wish = request_tier(row)
     browser.sign_in(make.staff("membership"))
     browser.fill("members.tier_request", {}, id=wish.id)
     assert "already" in browser.get("members.tier_request", id=wish.id).main.text
@@ -150,18 +150,18 @@ def test_where_two_decide_the_second_carries_it_out(
 
 
 def test_it_is_taken_back_by_its_own_people_and_asked_once_at_a_time(
-    browser, session, make, member, asked, gold
+    browser, session, make, member, request_tier, gold
 ):
     row = member(YEAR)
     where = {"slug": row.organisation.slug}
-    wish = asked(row)
+    wish = request_tier(row)
     answers = {"tier": str(gold.id), "takes": AT_ONCE}
     browser.send("members.ask_about_membership", answers, expect=409, **where)
     browser.press("members.membership", "Take it back", **where)
     session.expire_all()
     assert wish.state is TierRequestState.WITHDRAWN
     browser.send("members.withdraw_tier_request", expect=409, id=wish.id, **where)
-    again = asked(row)
+    again = request_tier(row)
     browser.sign_in(make.colleague(row.organisation, "member"))
     browser.send("members.withdraw_tier_request", expect=403, id=again.id, **where)
     browser.sign_in(make.colleague(make.Organisation()))
@@ -186,11 +186,11 @@ def test_what_makes_no_sense_is_not_asked_for(browser, make, member, silver, gol
 
 
 def test_who_gave_notice_meanwhile_is_not_renewed_and_may_take_it_back(
-    browser, session, make, member, asked, silver
+    browser, session, make, member, request_tier, silver
 ):
     row = member(YEAR)
     where = {"slug": row.organisation.slug}
-    wish = asked(row, NEXT)
+    wish = request_tier(row, NEXT)
     browser.fill("members.resign", {"why": "x", "sure": "y"}, **where)
     chair = make.colleague(row.organisation)
     browser.sign_in(make.staff("membership"))
@@ -204,10 +204,10 @@ def test_who_gave_notice_meanwhile_is_not_renewed_and_may_take_it_back(
     assert wish.state is TierRequestState.WITHDRAWN
 
 
-def test_nobody_agrees_to_what_their_own_organisation_asks(browser, make, member, asked):
+def test_nobody_agrees_to_what_their_own_organisation_asks(browser, make, member, request_tier):
     row, staff = member(YEAR), make.staff("membership")
     make.Affiliation(person=staff, organisation=row.organisation)
-    wish = asked(row)
+    wish = request_tier(row)
     browser.sign_in(staff)
     browser.get("members.tier_request", expect=403, id=wish.id)
     assert "another kind of membership" not in browser.get("site.desk").main.text
@@ -221,18 +221,20 @@ def test_the_present_kind_stands_first_when_staff_change_it(browser, make, membe
 
 
 def test_who_asks_in_the_days_of_grace_goes_on_without_a_gap(
-    browser, session, make, member, asked, silver
+    browser, session, make, member, request_tier, silver
 ):
     row = member(("2025-05-01", "2026-05-01"))
-    request = asked(row, NEXT, silver)
+    request = request_tier(row, NEXT, silver)
     browser.sign_in(make.staff("membership"))
     browser.fill("members.tier_request", {}, id=request.id)
     assert kinds(session, row)[1] == (silver.id, date(2026, 5, 1), date(2027, 1, 1))
 
 
-def test_renewing_by_hand_answers_who_asked_for_it(browser, make, member, asked, silver, letters):
+def test_renewing_by_hand_answers_who_asked_for_it(
+    browser, make, member, request_tier, silver, letters
+):
     row = member(YEAR)
-    request = asked(row, NEXT, silver)
+    request = request_tier(row, NEXT, silver)
     browser.sign_in(make.staff("membership"))
     browser.fill("members.renew", slug=row.organisation.slug)
     assert [each.subject[-8:] for each in letters(request.asked_by.email)] == ["we agree"]
@@ -240,10 +242,10 @@ def test_renewing_by_hand_answers_who_asked_for_it(browser, make, member, asked,
 
 
 def test_an_earlier_year_does_not_answer_who_asks_for_the_next(
-    browser, make, member, asked, silver, letters
+    browser, make, member, request_tier, silver, letters
 ):
     row = member(YEAR)
-    request = asked(row, NEXT, silver)
+    request = request_tier(row, NEXT, silver)
     browser.sign_in(make.staff("membership"))
     earlier = {"from_on": "2025-01-01", "to_on": "2026-01-01"}
     browser.fill("members.renew", earlier, slug=row.organisation.slug)
@@ -260,15 +262,15 @@ def test_an_earlier_year_may_be_of_a_kind_that_the_member_has_outgrown(browser, 
     browser.fill("members.renew", small | {"from_on": "2025-01-01", "to_on": "2026-01-01"}, **where)
 
 
-def test_administrators_hear_of_it_where_nobody_has_the_role(make, member, asked, letters):
+def test_administrators_hear_of_it_where_nobody_has_the_role(make, member, request_tier, letters):
     administrator = make.staff("administrator")
-    asked(member(YEAR))
+    request_tier(member(YEAR))
     assert len(letters(administrator.email)) == 1
 
 
 @pytest.mark.both_databases
-def test_staff_are_not_led_to_what_their_own_organisation_asks(browser, make, member, asked):
-    own, other = asked(member(YEAR)), asked(member(YEAR))
+def test_staff_are_not_led_to_what_their_own_organisation_asks(browser, make, member, request_tier):
+    own, other = request_tier(member(YEAR)), request_tier(member(YEAR))
     staff = make.staff("membership")
     make.Affiliation(person=staff, organisation=own.membership.organisation)
     browser.sign_in(staff)
@@ -277,10 +279,10 @@ def test_staff_are_not_led_to_what_their_own_organisation_asks(browser, make, me
     assert page.select(f"a[href$='{other.id}']")
 
 
-def test_no_letter_asks_staff_to_answer_their_own_organisation(make, member, asked, letters):
+def test_no_letter_asks_staff_to_answer_their_own_organisation(make, member, request_tier, letters):
     row, insider, other = member(YEAR), make.staff("membership"), make.staff("membership")
     make.Affiliation(person=insider, organisation=row.organisation)
-    asked(row)
+    request_tier(row)
     assert (len(letters(insider.email)), len(letters(other.email))) == (0, 1)
 
 
@@ -293,9 +295,9 @@ def test_who_lapsed_too_long_ago_is_led_to_join_again(browser, make, member, yea
     assert link["href"].endswith(way)
 
 
-def test_staff_read_why_they_cannot_agree(browser, make, member, asked, gold):
+def test_staff_read_why_they_cannot_agree(browser, make, member, request_tier, gold):
     gold.seats, row = 1, member(YEAR)
-    wish = asked(row)
+    wish = request_tier(row)
     browser.sign_in(make.staff("membership"))
     page = browser.fill("members.tier_request", {"from_on": "2026-06-01"}, expect=422, id=wish.id)
     assert page.select("#from_on-error")
@@ -313,10 +315,10 @@ def test_staff_read_why_they_cannot_agree(browser, make, member, asked, gold):
     [("change_tier", "2026-06-10"), ("change_tier", "2026-09-01"), ("renew", "2027-01-01")],
 )
 def test_staff_are_warned_that_a_request_brings_the_old_kind_back(
-    browser, session, make, member, asked, silver, gold, time_machine, way, day
+    browser, session, make, member, request_tier, silver, gold, time_machine, way, day
 ):
     row, warning = member(YEAR), "If you agree, “Silver” takes its place."
-    request = asked(row, NEXT, silver)
+    request = request_tier(row, NEXT, silver)
     time_machine.shift(60)
     browser.sign_in(make.staff("membership"))
     assert warning not in browser.get("members.tier_request", id=request.id).text
@@ -330,22 +332,22 @@ def test_staff_are_warned_that_a_request_brings_the_old_kind_back(
 
 
 def test_a_change_before_the_request_is_no_reason_to_warn(
-    browser, make, member, asked, silver, gold, time_machine
+    browser, make, member, request_tier, silver, gold, time_machine
 ):
     row, staff = member(YEAR), make.staff("membership")
     browser.sign_in(staff)
     browser.fill("members.change_tier", {"tier": str(gold.id)}, slug=row.organisation.slug)
     time_machine.shift(60)
-    request = asked(row, NEXT, silver)
+    request = request_tier(row, NEXT, silver)
     browser.sign_in(staff)
     assert "takes its place" not in browser.get("members.tier_request", id=request.id).text
 
 
 def test_a_change_that_was_taken_back_is_no_reason_to_warn(
-    browser, make, member, asked, gold, time_machine
+    browser, make, member, request_tier, gold, time_machine
 ):
     row = member(YEAR)
-    request, slug = asked(row, NEXT, gold), row.organisation.slug
+    request, slug = request_tier(row, NEXT, gold), row.organisation.slug
     change = {"tier": str(make.MembershipTier().id)}
     time_machine.shift(60)
     browser.sign_in(make.staff("membership"))

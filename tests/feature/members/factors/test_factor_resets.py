@@ -20,7 +20,7 @@ HOW = {"note": "I called the number on file and saw her on video."}
 
 
 @pytest.fixture
-def asked(app, session, browser, with_app):
+def request_reset(app, session, browser, with_app):
     """Make somebody with an app who asks for help: the person and the request."""
 
     def made():
@@ -54,10 +54,10 @@ def subjects(letters, person):
 
 
 def test_somebody_asks_once_and_everybody_concerned_is_told(
-    browser, administrators, asked, letters
+    browser, administrators, request_reset, letters
 ):
     [boss] = administrators(1)
-    person, row = asked()
+    person, row = request_reset()
     assert row.state.value == "asked"
     assert "Somebody asks us to take away your second factors" in subjects(letters, person)
     assert f"{person.name} lost what they sign in with" in subjects(letters, boss.person)
@@ -70,10 +70,10 @@ def test_somebody_asks_once_and_everybody_concerned_is_told(
 
 
 def test_two_administrators_take_everything_away_and_it_is_told_at_each_step(
-    browser, administrators, asked, letters, live_sessions, session, audit_actions
+    browser, administrators, request_reset, letters, live_sessions, session, audit_actions
 ):
     first, second = administrators(2)
-    person, row = asked()
+    person, row = request_reset()
     first.fill("members.check_removal", HOW, id=row.id)
     assert "One of us has checked" in subjects(letters, person)[-1]
     assert person.factor_since is not None
@@ -91,23 +91,23 @@ def test_two_administrators_take_everything_away_and_it_is_told_at_each_step(
     assert browser.response.location == "/desk"
 
 
-def test_the_one_who_checked_does_not_agree_with_themselves(administrators, asked):
+def test_the_one_who_checked_does_not_agree_with_themselves(administrators, request_reset):
     [boss] = administrators(1)
-    _person, row = asked()
+    _person, row = request_reset()
     boss.fill("members.check_removal", HOW, id=row.id)
     boss.send("members.approve_removal", id=row.id, expect=403)
     assert "Another administrator has to agree" in boss.get("members.removal", id=row.id).text
 
 
-def test_nothing_is_taken_away_before_somebody_checked(administrators, asked):
+def test_nothing_is_taken_away_before_somebody_checked(administrators, request_reset):
     [boss] = administrators(1)
-    _person, row = asked()
+    _person, row = request_reset()
     boss.send("members.approve_removal", id=row.id, expect=409)
     boss.send("members.check_removal", {"note": ""}, id=row.id, expect=422)
 
 
-def test_nobody_handles_their_own(administrators, asked, make, session):
-    person, row = asked()
+def test_nobody_handles_their_own(administrators, request_reset, make, session):
+    person, row = request_reset()
     make.StaffGrant(person=person, role="administrator")
     own = Browser(person and administrators(1)[0].app, session)
     own.sign_in(person, now=NOON)
@@ -117,15 +117,17 @@ def test_nobody_handles_their_own(administrators, asked, make, session):
     own.send("members.approve_removal", id=row.id, expect=403)
 
 
-def test_a_declined_request_leaves_everything_as_it_is(administrators, asked, letters):
+def test_a_declined_request_leaves_everything_as_it_is(administrators, request_reset, letters):
     [boss] = administrators(1)
-    person, row = asked()
+    person, row = request_reset()
     boss.fill("members.decline_removal", {"note": "She says she did not ask."}, id=row.id)
     assert (row.state.value, person.factor_since) == ("declined", NOON)
     assert subjects(letters, person)[-1] == "Your second factors stay as they are"
 
 
-def test_whoever_finds_the_app_again_takes_the_request_back(browser, asked, with_app, session, at):
+def test_whoever_finds_the_app_again_takes_the_request_back(
+    browser, request_reset, with_app, session, at
+):
     one = with_app()
     enter(browser, one.person)
     browser.fill("members.lost_factors", WHY)
@@ -135,8 +137,8 @@ def test_whoever_finds_the_app_again_takes_the_request_back(browser, asked, with
     assert session.scalar(select(FactorRemoval.state)).value == "withdrawn"
 
 
-def test_other_staff_do_not_see_requests(asked, make, app, session):
-    _person, row = asked()
+def test_other_staff_do_not_see_requests(request_reset, make, app, session):
+    _person, row = request_reset()
     browser = Browser(app, session)
     browser.sign_in(make.staff("membership"), now=NOON)
     browser.get("members.removals", expect=403)
@@ -151,9 +153,9 @@ def test_a_stranger_asks_for_nothing(browser):
 
 
 def test_whoever_runs_the_server_helps_the_only_administrator(
-    app, asked, letters, live_sessions, audit_actions
+    app, request_reset, letters, live_sessions, audit_actions
 ):
-    person, _row = asked()
+    person, _row = request_reset()
     run = app.test_cli_runner()
     said = run.invoke(args=["members", "take-factors", person.email.upper()])
     assert said.exit_code == 0, said.output
@@ -164,8 +166,8 @@ def test_whoever_runs_the_server_helps_the_only_administrator(
     assert run.invoke(args=["members", "take-factors", "nobody@example.org"]).exit_code == 1
 
 
-def test_the_command_takes_any_address_that_is_proven(app, session, asked):
-    person, _row = asked()
+def test_the_command_takes_any_address_that_is_proven(app, session, request_reset):
+    person, _row = request_reset()
     second = {"address": "two@example.org", "domain": "example.org"}
     session.add(EmailAddress(person_id=person.id, verified_at=person.verified_at, **second))
     session.commit()
@@ -175,27 +177,29 @@ def test_the_command_takes_any_address_that_is_proven(app, session, asked):
 
 
 def test_the_command_settles_the_request_and_tells_of_no_two_who_agreed(
-    app, session, asked, letters
+    app, session, request_reset, letters
 ):
-    person, row = asked()
+    person, row = request_reset()
     app.test_cli_runner().invoke(args=["members", "take-factors", person.email])
     assert "Two of us agreed" not in letters(person.email)[-1].text
     session.refresh(row)
     assert row.closed_at is not None
 
 
-def test_only_who_asked_loses_their_factors(administrators, asked, with_app, session):
+def test_only_who_asked_loses_their_factors(administrators, request_reset, with_app, session):
     first, second = administrators(2)
     other = with_app().person
-    _person, row = asked()
+    _person, row = request_reset()
     first.fill("members.check_removal", HOW, id=row.id)
     second.press("members.removal", "Take away all factors", id=row.id)
     assert session.scalars(select(AuthenticatorApp.person_id)).all() == [other.id]
 
 
-def test_what_was_noted_leaves_the_audit_with_an_erasure(app, session, administrators, asked):
+def test_what_was_noted_leaves_the_audit_with_an_erasure(
+    app, session, administrators, request_reset
+):
     [boss] = administrators(1)
-    person, row = asked()
+    person, row = request_reset()
     boss.fill("members.check_removal", HOW, id=row.id)
     boss.fill("members.decline_removal", {"note": "It was her son who asked."}, id=row.id)
     erase(app, session, person)

@@ -15,7 +15,7 @@ def newest_link(session) -> str:
     return re.findall(r"/figures/(\S+)", session.scalars(newest).first())[0]
 
 
-def told(session) -> list[tuple[str, int, int | None, str]]:
+def figure_values(session) -> list[tuple[str, int, int | None, str]]:
     """Return every value that was told: of which figure, which time, how much, who said so."""
     rows = session.scalars(select(FigureValue).order_by(FigureValue.created_at, FigureValue.id))
     return [(row.figure.key, row.number, row.hundredths, row.source.value) for row in rows]

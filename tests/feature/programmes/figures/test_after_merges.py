@@ -16,7 +16,7 @@ TIMES = (("start", date(2026, 3, 2)), ("end", date(2026, 8, 31)))
 
 
 @pytest.fixture
-def tell(make, cohort, employees):
+def report_jobs(make, cohort, employees):
     """Put down the jobs of a new company at the start and at the end. None is no answer."""
 
     def put(*jobs):
@@ -45,9 +45,9 @@ def merge(app, session, make):
 
 @pytest.mark.parametrize("last", [3, None])
 def test_the_portfolio_does_not_go_from_the_start_of_one_to_the_end_of_the_other(
-    browser, team, cohort, tell, merge, later, last
+    browser, team, cohort, report_jobs, merge, later, last
 ):
-    kept, lost = tell(20, 25), tell(2, last)
+    kept, lost = report_jobs(20, 25), report_jobs(2, last)
     later(2026, 9, 10)
     merge(kept, lost)
     assert change_of(browser, team, cohort) == "1 of 1 company: 20 → 25 jobs"
@@ -56,16 +56,18 @@ def test_the_portfolio_does_not_go_from_the_start_of_one_to_the_end_of_the_other
 
 
 def test_what_the_one_that_went_told_counts_where_the_other_told_nothing(
-    browser, team, cohort, tell, merge, later
+    browser, team, cohort, report_jobs, merge, later
 ):
-    kept, lost = tell(), tell(2, 3)
+    kept, lost = report_jobs(), report_jobs(2, 3)
     later(2026, 9, 10)
     merge(kept, lost)
     assert change_of(browser, team, cohort) == "1 of 1 company: 2 → 3 jobs"
 
 
-def test_its_answers_are_still_accepted_and_in_the_file(browser, team, cohort, tell, merge, later):
-    kept, lost = tell(20), tell(2, 3)
+def test_its_answers_are_still_accepted_and_in_the_file(
+    browser, team, cohort, report_jobs, merge, later
+):
+    kept, lost = report_jobs(20), report_jobs(2, 3)
     later(2026, 9, 10)
     merge(kept, lost)
     browser.sign_in(team)
@@ -76,8 +78,10 @@ def test_its_answers_are_still_accepted_and_in_the_file(browser, team, cohort, t
     assert len(browser.response.text.splitlines()) == 4
 
 
-def test_the_form_does_not_offer_the_jobs_of_the_one_that_went(app, session, tell, merge, later):
-    kept, lost = tell(20, None), tell(2, 3)
+def test_the_form_does_not_offer_the_jobs_of_the_one_that_went(
+    app, session, report_jobs, merge, later
+):
+    kept, lost = report_jobs(20, None), report_jobs(2, 3)
     later(2026, 9, 10)
     merge(kept, lost)
     owed = session.scalars(select(FigureRequest).filter_by(state="open")).one()
@@ -85,8 +89,10 @@ def test_the_form_does_not_offer_the_jobs_of_the_one_that_went(app, session, tel
         assert [row.hundredths for row in reported_values(owed)] == [20_00]
 
 
-def test_the_two_are_one_of_the_others_in_a_range(app, session, tell, merge, later, employees):
-    kept, lost, reader = tell(20), tell(2), tell(7)
+def test_the_two_are_one_of_the_others_in_a_range(
+    app, session, report_jobs, merge, later, employees
+):
+    kept, lost, reader = report_jobs(20), report_jobs(2), report_jobs(7)
     later(2026, 9, 10)
     merge(kept, lost)
     own = session.scalars(select(FigureRequest).filter_by(participation=reader)).one()

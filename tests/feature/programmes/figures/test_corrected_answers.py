@@ -143,7 +143,7 @@ def test_a_figure_that_was_thrown_out_does_not_return_as_same_as_before(
     assert ("777" in curve, form.select_one("#figure_employees")["value"]) == (False, "3")
 
 
-def tell(browser, session, **values):
+def report_figures(browser, session, **values):
     browser.fill("figures.answer", values, token=newest_link(session))
 
 
@@ -151,10 +151,10 @@ def test_a_doubted_quarter_is_confirmed_later(
     browser, session, cohort, quarterly_grants, on, enter, portfolio
 ):
     june = on(2026, 6, 2)
-    tell(browser, session, figure_grants_raised="70")
+    report_figures(browser, session, figure_grants_raised="70")
     august = on(2026, 8, 31)
     assert "Since 2 June" in browser.get("figures.answer", token=newest_link(session)).text
-    tell(browser, session, figure_grants_raised="20")
+    report_figures(browser, session, figure_grants_raised="20")
     on(2026, 9, 2)
     browser.fill("programmes.ask_back", {"question": "Sure?"}, id=june.id)
     assert "Since 2 June" in browser.get("programmes.enter_figures", id=august.id).text

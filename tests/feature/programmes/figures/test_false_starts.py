@@ -19,14 +19,14 @@ from tests.feature.programmes.figures.request_steps import newest_link
 
 @pytest.fixture
 def answer(browser, session, later, run_jobs):
-    def tell(day, *, jobs, grants):
+    def report_figures(day, *, jobs, grants):
         later(*day)
         run_jobs()
         browser.sign_out()
         figures = {"figure_employees": str(jobs), "figure_grants_raised": str(grants)}
         browser.fill("figures.answer", figures, token=newest_link(session))
 
-    return tell
+    return report_figures
 
 
 @pytest.fixture
@@ -208,7 +208,7 @@ def test_consent_that_is_taken_back_ends_the_letters_of_an_earlier_application(
 
 
 @pytest.fixture
-def tell(app, browser, session, later, run_jobs):
+def report_figures(app, browser, session, later, run_jobs):
     def send(place, day, **figures):
         later(day.year, day.month, day.day)
         run_jobs()
@@ -223,28 +223,28 @@ def tell(app, browser, session, later, run_jobs):
 
 
 def test_grants_count_once_in_two_cohorts_also_where_no_start_is_asked(
-    session, place, join, tell, portfolio
+    session, place, join, report_figures, portfolio
 ):
     for planned in session.scalars(select(PlannedFigure)):
         planned.at_start = False
-    tell(place, date(2026, 8, 31), employees=3, grants_raised=100_000)
+    report_figures(place, date(2026, 8, 31), employees=3, grants_raised=100_000)
     place.state, place.left_on = ParticipationState.GRADUATED, date(2026, 8, 31)
     second = join(date(2027, 3, 1), date(2027, 8, 1), ParticipationState.ACTIVE)
-    tell(second, date(2027, 8, 1), employees=5, grants_raised=700_000)
-    tell(place, date(2027, 8, 31), employees=5, grants_raised=700_000)
+    report_figures(second, date(2027, 8, 1), employees=5, grants_raised=700_000)
+    report_figures(place, date(2027, 8, 31), employees=5, grants_raised=700_000)
     assert "NOK 800,000" in portfolio()
 
 
 @pytest.mark.parametrize("answered", [0, 1])
 def test_of_two_requests_about_one_day_the_answered_one_counts(
-    place, join, tell, later, run_jobs, portfolio, answered
+    place, join, report_figures, later, run_jobs, portfolio, answered
 ):
-    tell(place, date(2026, 3, 2), employees=2, grants_raised=0)
-    tell(place, date(2026, 8, 31), employees=3, grants_raised=0)
+    report_figures(place, date(2026, 3, 2), employees=2, grants_raised=0)
+    report_figures(place, date(2026, 8, 31), employees=3, grants_raised=0)
     place.state, place.left_on = ParticipationState.GRADUATED, date(2026, 8, 31)
     second = join(date(2027, 3, 1), date(2027, 8, 31), ParticipationState.ACTIVE)
-    tell(second, date(2027, 3, 1), employees=3, grants_raised=0)
-    tell([place, second][answered], date(2027, 8, 31), employees=9, grants_raised=0)
+    report_figures(second, date(2027, 3, 1), employees=3, grants_raised=0)
+    report_figures([place, second][answered], date(2027, 8, 31), employees=9, grants_raised=0)
     later(2027, 9, 29)
     run_jobs()
     assert "2 → 9" in portfolio()
@@ -252,23 +252,23 @@ def test_of_two_requests_about_one_day_the_answered_one_counts(
 
 @pytest.mark.parametrize("answered", [0, 1])
 def test_of_two_starts_on_one_day_the_answered_one_counts(
-    place, join, tell, run_jobs, portfolio, answered
+    place, join, report_figures, run_jobs, portfolio, answered
 ):
     run_jobs()
     second = join(date(2026, 3, 2), date(2026, 10, 1), ParticipationState.ACTIVE)
-    tell([place, second][answered], date(2026, 3, 2), employees=2, grants_raised=0)
-    tell(place, date(2026, 8, 31), employees=5, grants_raised=0)
+    report_figures([place, second][answered], date(2026, 3, 2), employees=2, grants_raised=0)
+    report_figures(place, date(2026, 8, 31), employees=5, grants_raised=0)
     assert "2 → 5 jobs" in portfolio()
 
 
 def test_a_place_that_was_left_on_its_first_day_hides_no_grants(
-    browser, team, place, join, tell, portfolio
+    browser, team, place, join, report_figures, portfolio
 ):
-    tell(place, date(2026, 3, 2), employees=2, grants_raised=0)
-    tell(place, date(2026, 8, 31), employees=3, grants_raised=100_000)
+    report_figures(place, date(2026, 3, 2), employees=2, grants_raised=0)
+    report_figures(place, date(2026, 8, 31), employees=3, grants_raised=100_000)
     place.state, place.left_on = ParticipationState.GRADUATED, date(2026, 8, 31)
     second = join(date(2027, 3, 1), date(2027, 8, 1), ParticipationState.ACTIVE)
     browser.sign_in(team, now=clock.now())
     browser.fill("programmes.end_participation", {"reason": "No time."}, id=second.id)
-    tell(place, date(2027, 8, 31), employees=5, grants_raised=700_000)
+    report_figures(place, date(2027, 8, 31), employees=5, grants_raised=700_000)
     assert "NOK 800,000" in portfolio()

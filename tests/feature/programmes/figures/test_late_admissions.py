@@ -27,7 +27,7 @@ def test_it_is_asked_about_its_start_also_just_after_a_quarter(
 
 
 @pytest.fixture
-def asked(browser, session, run_jobs, team, cohort, company, founder):
+def first_request(browser, session, run_jobs, team, cohort, company, founder):
     """What a company is asked that was taken in an hour ago."""
     browser.sign_in(team)
     answers = {"organisation": company.display_name, "reason": "A place was free."}
@@ -37,17 +37,17 @@ def asked(browser, session, run_jobs, team, cohort, company, founder):
 
 
 @pytest.mark.both_databases
-def test_one_that_was_only_asked_is_still_taken_out_as_a_mistake(browser, session, asked):
+def test_one_that_was_only_asked_is_still_taken_out_as_a_mistake(browser, session, first_request):
     token, mistake = newest_link(session), {"reason": "The wrong one.", "by_mistake": "y"}
-    browser.fill("programmes.end_participation", mistake, id=asked.participation_id)
+    browser.fill("programmes.end_participation", mistake, id=first_request.participation_id)
     assert session.scalars(select(Participation)).all() == []
     assert session.scalars(select(FigureRequest)).all() == []
     browser.open("GET", f"/figures/{token}", expect=404)
 
 
-def test_one_whose_figures_are_in_is_not(browser, asked):
+def test_one_whose_figures_are_in_is_not(browser, first_request):
     browser.fill(
-        "programmes.enter_figures", {"fate": "closed", "source_note": "Phone"}, id=asked.id
+        "programmes.enter_figures", {"fate": "closed", "source_note": "Phone"}, id=first_request.id
     )
-    page = browser.get("programmes.end_participation", id=asked.participation_id)
+    page = browser.get("programmes.end_participation", id=first_request.participation_id)
     assert not page.select("[name=by_mistake]")

@@ -32,7 +32,7 @@ TIMES = ((M.START, 0, 0), (M.END, 0, 6), *((M.AFTERWARDS, 12 * n, 6 + 12 * n) fo
 
 
 @pytest.fixture
-def tell(make, cohort, employees):
+def report_jobs(make, cohort, employees):
     """Put down what companies told: a list of jobs, a time each. None is no answer."""
 
     def put(name, *values, fate=None, organisation=None, times=TIMES, **more):
@@ -80,10 +80,12 @@ def who_answered(page):
 
 
 @pytest.mark.both_databases
-def test_the_portfolio_counts_those_who_answered_both_times(browser, tell, later, team, cohort):
-    tell("Aa", 2, 5)
-    tell("Bb", 4, None)
-    tell("Cc", 3, None, fate=CompanyFate.CLOSED)
+def test_the_portfolio_counts_those_who_answered_both_times(
+    browser, report_jobs, later, team, cohort
+):
+    report_jobs("Aa", 2, 5)
+    report_jobs("Bb", 4, None)
+    report_jobs("Cc", 3, None, fate=CompanyFate.CLOSED)
     later(2026, 12, 1)
     browser.sign_in(team)
     page = browser.get("programmes.cohort_figures", id=cohort.id)
@@ -100,9 +102,11 @@ def test_the_portfolio_counts_those_who_answered_both_times(browser, tell, later
 
 
 @pytest.mark.both_databases
-def test_a_request_that_still_waits_for_its_answer_is_not_now(browser, tell, later, team, cohort):
-    tell("Aa", 2, 5, None)
-    tell("Bb", 9, None, times=TIMES[::2])
+def test_a_request_that_still_waits_for_its_answer_is_not_now(
+    browser, report_jobs, later, team, cohort
+):
+    report_jobs("Aa", 2, 5, None)
+    report_jobs("Bb", 9, None, times=TIMES[::2])
     later(2027, 9, 14)  # the last day to answer about the first year after the programme
     assert change_of(browser, team, cohort) == "1 of 1 company: 2 → 5 jobs"
     later(2027, 9, 15)
@@ -110,10 +114,12 @@ def test_a_request_that_still_waits_for_its_answer_is_not_now(browser, tell, lat
 
 
 @pytest.mark.both_databases
-def test_what_adds_up_is_what_came_since_the_start(browser, tell, later, team, cohort, employees):
+def test_what_adds_up_is_what_came_since_the_start(
+    browser, report_jobs, later, team, cohort, employees
+):
     employees.total = FigureTotal.SUM
-    tell("Aa", 100, 5, 7)
-    tell("Bb", 1, 3, None)
+    report_jobs("Aa", 100, 5, 7)
+    report_jobs("Bb", 1, 3, None)
     later(2027, 12, 1)
     change = "1 of 2 companies: 12 jobs since the start no answer both times: 1"
     assert change_of(browser, team, cohort) == change
@@ -121,21 +127,21 @@ def test_what_adds_up_is_what_came_since_the_start(browser, tell, later, team, c
 
 @pytest.mark.both_databases
 def test_what_adds_up_and_is_not_asked_at_the_start_counts_from_the_first_answer(
-    browser, tell, later, team, cohort, employees
+    browser, report_jobs, later, team, cohort, employees
 ):
     employees.total = FigureTotal.SUM
-    tell("Aa", 5, 7, times=TIMES[1:])
-    tell("Bb", 3, times=TIMES[1:])
+    report_jobs("Aa", 5, 7, times=TIMES[1:])
+    report_jobs("Bb", 3, times=TIMES[1:])
     later(2027, 12, 1)
     assert change_of(browser, team, cohort) == "2 of 2 companies: 15 jobs since the start"
 
 
 @pytest.mark.both_databases
 def test_the_last_correction_counts_and_nothing_that_staff_asked_back(
-    browser, session, make, tell, later, team, cohort, employees
+    browser, session, make, report_jobs, later, team, cohort, employees
 ):
     employees.total = FigureTotal.SUM
-    tell("Aa", 1, 20, 300, 4000)
+    report_jobs("Aa", 1, 20, 300, 4000)
     values = {each.hundredths: each for each in session.scalars(select(FigureValue))}
     values[20_00].request.state = S.RETURNED
     for old, new in ((300_00, 500_00), (4000_00, 6000_00)):
@@ -146,10 +152,10 @@ def test_the_last_correction_counts_and_nothing_that_staff_asked_back(
 
 @pytest.mark.both_databases
 def test_what_adds_up_counts_in_the_cohort_that_a_company_came_to_last(
-    browser, make, tell, later, team, cohort, company, employees
+    browser, make, report_jobs, later, team, cohort, company, employees
 ):
     employees.total = FigureTotal.SUM
-    tell("", 1, 20, 300, organisation=company)
+    report_jobs("", 1, 20, 300, organisation=company)
     place = make.Participation(cohort=make.Cohort(programme=cohort.programme), organisation=company)
     for moment, day, value in ((M.START, date(2027, 1, 4), 9), (M.END, date(2027, 6, 1), 4000)):
         request = make.FigureRequest(
@@ -178,9 +184,9 @@ def test_the_button_counts_the_answers_that_it_accepts(browser, make, team, coho
 
 
 def test_applicants_who_were_turned_down_stand_beside_the_companies_and_in_no_sum_of_theirs(
-    browser, make, tell, later, team, cohort, employees
+    browser, make, report_jobs, later, team, cohort, employees
 ):
-    tell("Aa", 2, 5)
+    report_jobs("Aa", 2, 5)
     call = make.Call(cohort=cohort, programme=cohort.programme)
     for of, jobs in ((call, (3, 4)), (call, (10, 7)), (make.Call(), (100, 200))):
         refused = make.Application(call=of, sent=True, state=ApplicationState.UNSUCCESSFUL)
@@ -205,11 +211,11 @@ def test_applicants_who_were_turned_down_stand_beside_the_companies_and_in_no_su
 
 
 def test_what_a_register_says_of_a_company_that_was_sold_is_in_no_sum(
-    browser, session, tell, later, team, cohort
+    browser, session, report_jobs, later, team, cohort
 ):
-    tell("Aa", 2, 5)
-    tell("Bb", 4, 9, fate=CompanyFate.SOLD)
-    tell("Cc", 4, 8, fate=CompanyFate.SOLD)
+    report_jobs("Aa", 2, 5)
+    report_jobs("Bb", 4, 9, fate=CompanyFate.SOLD)
+    report_jobs("Cc", 4, 8, fate=CompanyFate.SOLD)
     last = session.scalars(select(FigureValue).where(FigureValue.hundredths == 900)).one()
     last.source = FigureSource.REGISTER
     later(2026, 12, 1)
@@ -220,10 +226,12 @@ def test_what_a_register_says_of_a_company_that_was_sold_is_in_no_sum(
     assert "Turned down" not in page.main.text  # none was asked
 
 
-def test_per_cents_are_averaged_and_never_added_up(browser, tell, later, team, cohort, employees):
+def test_per_cents_are_averaged_and_never_added_up(
+    browser, report_jobs, later, team, cohort, employees
+):
     employees.unit = FigureUnit.PERCENT
-    tell("Aa", 20, 60)
-    tell("Bb", 50, 85)
+    report_jobs("Aa", 20, 60)
+    report_jobs("Bb", 50, 85)
     later(2026, 12, 1)
     browser.sign_in(team)
     page = browser.get("programmes.cohort_figures", id=cohort.id)
@@ -239,10 +247,10 @@ def test_per_cents_are_averaged_and_never_added_up(browser, tell, later, team, c
     ],
 )
 def test_a_company_that_was_in_two_cohorts_of_a_programme_counts_once(
-    browser, make, tell, later, team, cohort, company, employees, total, change
+    browser, make, report_jobs, later, team, cohort, company, employees, total, change
 ):
     employees.total = total
-    tell("", 2, 5, organisation=company)
+    report_jobs("", 2, 5, organisation=company)
     again = make.Cohort(programme=cohort.programme)
     place = make.Participation(cohort=again, organisation=company, joined_on=date(2027, 1, 4))
     for moment, day, value in ((M.START, date(2027, 1, 4), 6), (M.END, date(2027, 6, 1), 7)):
@@ -258,16 +266,16 @@ def test_a_company_that_was_in_two_cohorts_of_a_programme_counts_once(
     assert cells(page, "At the end") == ["Employees", "7", "7", "1 of 1"]
 
 
-def test_where_nobody_answered_no_sum_is_told(browser, tell, later, team, cohort):
-    tell("Aa", 2, None)
+def test_where_nobody_answered_no_sum_is_told(browser, report_jobs, later, team, cohort):
+    report_jobs("Aa", 2, None)
     later(2026, 12, 1)
     browser.sign_in(team)
     change = cells(browser.get("programmes.cohort_figures", id=cohort.id), "From the start to now")
     assert change[1] == "Nothing to compare yet no answer both times: 1"
 
 
-def test_the_file_keeps_numbers_and_empty_cells(browser, tell, team, cohort):
-    tell("=Aa", 2, None)
+def test_the_file_keeps_numbers_and_empty_cells(browser, report_jobs, team, cohort):
+    report_jobs("=Aa", 2, None)
     browser.sign_in(team)
     at = {"id": cohort.id}
     browser.get("programmes.export_cohort_figures", kind="csv", **at)
@@ -293,38 +301,43 @@ def test_the_file_names_its_columns_in_norwegian_and_says_the_unit(
 
 
 def test_a_company_sees_its_curve_and_where_five_others_are(
-    browser, tell, company, founder, cohort
+    browser, report_jobs, company, founder, cohort
 ):
-    place = tell("", 2, 5, organisation=company, state=ParticipationState.ACTIVE)
+    place = report_jobs("", 2, 5, organisation=company, state=ParticipationState.ACTIVE)
     for number in range(4):
-        tell(f"Other {number}", 1, 10 * number)
-    tell("Not reached", 1, 90, fate=CompanyFate.UNREACHABLE)
+        report_jobs(f"Other {number}", 1, 10 * number)
+    report_jobs("Not reached", 1, 90, fate=CompanyFate.UNREACHABLE)
     browser.sign_in(founder)
     page = browser.get("programmes.participation", id=place.id)
     assert [text.text for text in page.select(".chart .value")] == ["2", "5"]
     assert "Half of the others" not in page.text
-    tell("The fifth", 1, 40)
+    report_jobs("The fifth", 1, 40)
     page = browser.get("programmes.participation", id=place.id)
     assert "Half of the others in your cohort lie between 10 and 30." in page.text
 
 
-def test_a_company_of_the_same_person_is_none_of_the_others(browser, make, tell, company, founder):
-    place = tell("", 2, 5, organisation=company)
+def test_a_company_of_the_same_person_is_none_of_the_others(
+    browser, make, report_jobs, company, founder
+):
+    place = report_jobs("", 2, 5, organisation=company)
     for number in range(5):
-        last = tell(f"Other {number}", 1, 10 * number)
+        last = report_jobs(f"Other {number}", 1, 10 * number)
     make.Affiliation(person=founder, organisation=last.organisation)
     browser.sign_in(founder)
     assert "Half of the others" not in browser.get("programmes.participation", id=place.id).text
 
 
 def test_the_others_are_those_of_the_cohort_whose_answer_for_the_same_time_stands(
-    browser, session, make, tell, cohort, company, founder
+    browser, session, make, report_jobs, cohort, company, founder
 ):
-    place = tell("", 2, 5, 7, organisation=company)
+    place = report_jobs("", 2, 5, 7, organisation=company)
     for number in range(4):
-        tell(f"Other {number}", 1, 1, 10 * number)
-    tell("Another year", 1, 1, None, 40)
-    elsewhere, asked_back = tell("Another cohort", 1, 1, 40), tell("Asked back", 1, 1, 40)
+        report_jobs(f"Other {number}", 1, 1, 10 * number)
+    report_jobs("Another year", 1, 1, None, 40)
+    elsewhere, asked_back = (
+        report_jobs("Another cohort", 1, 1, 40),
+        report_jobs("Asked back", 1, 1, 40),
+    )
     elsewhere.cohort = make.Cohort(programme=cohort.programme)
     of_this_year = select(FigureRequest).filter_by(participation_id=asked_back.id, months=12)
     request = session.scalars(of_this_year).one()
@@ -336,13 +349,13 @@ def test_the_others_are_those_of_the_cohort_whose_answer_for_the_same_time_stand
 
 
 def test_fifty_companies_with_five_years_cost_no_more_than_ten(
-    browser, session, tell, later, team, cohort, company, founder
+    browser, session, report_jobs, later, team, cohort, company, founder
 ):
-    place = tell("", *range(1, 8), organisation=company)
+    place = report_jobs("", *range(1, 8), organisation=company)
     counted = []
     for size in (10, 40):
         for number in range(size):
-            tell(f"Company {size} {number}", *range(number, number + 7))
+            report_jobs(f"Company {size} {number}", *range(number, number + 7))
         later(2032, 1, 1)
         for person, endpoint, id in (
             (team, "cohort_figures", cohort.id), (founder, "participation", place.id),
@@ -357,9 +370,9 @@ def test_fifty_companies_with_five_years_cost_no_more_than_ten(
 
 
 def test_a_figure_that_is_not_asked_any_more_counts_and_is_told_from_its_namesake(
-    app, browser, make, team, cohort, tell, employees
+    app, browser, make, team, cohort, report_jobs, employees
 ):
-    place = tell("Alfa", 2, 5)
+    place = report_jobs("Alfa", 2, 5)
     browser.sign_in(team)
     browser.send("programmes.move_figure", id=employees.id, move="archive")
     page = browser.get("programmes.cohort_figures", id=cohort.id)
@@ -384,9 +397,11 @@ def test_a_figure_that_is_not_asked_any_more_counts_and_is_told_from_its_namesak
     ]  # fmt: skip
 
 
-def test_the_file_marks_what_the_sums_leave_out(browser, session, tell, team, cohort):
-    tell("Aa", 2, 5)
-    doubted = select(FigureRequest).filter_by(participation_id=tell("Bb", 4, 900).id, moment="end")
+def test_the_file_marks_what_the_sums_leave_out(browser, session, report_jobs, team, cohort):
+    report_jobs("Aa", 2, 5)
+    doubted = select(FigureRequest).filter_by(
+        participation_id=report_jobs("Bb", 4, 900).id, moment="end"
+    )
     request = session.scalars(doubted).one()
     request.question, request.state = "900?", FigureRequestState.RETURNED
     browser.sign_in(team)
@@ -399,10 +414,10 @@ def test_the_file_marks_what_the_sums_leave_out(browser, session, tell, team, co
 
 @pytest.mark.both_databases
 def test_the_range_of_a_figure_stays_after_a_quarter_that_asks_for_another(
-    browser, make, tell, company, founder, grants
+    browser, make, report_jobs, company, founder, grants
 ):
-    place = tell("", 2, organisation=company)
-    others = [tell(f"Other {number}", 10 * number) for number in range(5)]
+    place = report_jobs("", 2, organisation=company)
+    others = [report_jobs(f"Other {number}", 10 * number) for number in range(5)]
     for number, each in enumerate([*others, place]):
         quarter = make.FigureRequest(
             participation=each, moment=M.DURING, months=3, as_of=date(2026, 6, 2),
@@ -415,10 +430,10 @@ def test_the_range_of_a_figure_stays_after_a_quarter_that_asks_for_another(
     assert "between 10 and 30." in page.text
 
 
-def test_the_range_is_of_the_time_at_which_the_curve_ends(browser, tell, company, founder):
-    place = tell("", 2, None, fate=CompanyFate.TRADING, organisation=company)
+def test_the_range_is_of_the_time_at_which_the_curve_ends(browser, report_jobs, company, founder):
+    place = report_jobs("", 2, None, fate=CompanyFate.TRADING, organisation=company)
     for number in range(5):
-        tell(f"Other {number}", 10 * number, 100 * number)
+        report_jobs(f"Other {number}", 10 * number, 100 * number)
     browser.sign_in(founder)
     page = browser.get("programmes.participation", id=place.id)
     assert [text.text for text in page.select(".chart .value")] == ["2"]
@@ -426,9 +441,9 @@ def test_the_range_is_of_the_time_at_which_the_curve_ends(browser, tell, company
 
 
 def test_a_company_that_was_not_reached_is_noted_and_leaves_both_sums(
-    browser, tell, later, team, cohort
+    browser, report_jobs, later, team, cohort
 ):
-    tell("Aa", 2, 5)
-    tell("Bb", 4, 9, fate=CompanyFate.UNREACHABLE)
+    report_jobs("Aa", 2, 5)
+    report_jobs("Bb", 4, 9, fate=CompanyFate.UNREACHABLE)
     later(2026, 12, 1)
     assert change_of(browser, team, cohort) == "1 of 2 companies: 2 → 5 jobs not reached: 1"

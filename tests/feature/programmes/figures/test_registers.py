@@ -15,7 +15,12 @@ from portal.models import (
     FigureValue,
 )
 from portal.programmes.queries import figure_requests
-from tests.feature.programmes.figures.request_steps import accounts, newest_link, record, told
+from tests.feature.programmes.figures.request_steps import (
+    accounts,
+    figure_values,
+    newest_link,
+    record,
+)
 from tests.feature.programmes.records import mails
 
 STATES = FigureRequestState
@@ -31,7 +36,7 @@ def test_what_registers_know_stands_there_and_is_only_confirmed(
     assert page.select_one("#figure_employees")["value"] == "12"
     assert "The register says 12 (Enhetsregisteret)" in page.text
     browser.fill("figures.answer", {"figure_turnover": "1300000"}, token=link)
-    assert told(session) == [
+    assert figure_values(session) == [
         ("employees", 1, 1200, "register"), ("turnover", 1, 130_000_000, "company"),
     ]  # fmt: skip
 
@@ -57,7 +62,7 @@ def test_the_accounts_of_the_year_stand_there_and_are_only_confirmed(
     assert page.select_one("#figure_turnover")["value"] == "1,200,000"
     assert "1,200,000 (Regnskapsregisteret 2025)" in page.text
     browser.fill("figures.answer", {}, token=link)
-    assert told(session) == [("turnover", 1, 120_000_000, "register")]
+    assert figure_values(session) == [("turnover", 1, 120_000_000, "register")]
     assert session.scalar(select(FigureValue.source_note)) == "Regnskapsregisteret 2026-03-01: 2025"
 
 
@@ -105,7 +110,7 @@ def test_what_registers_know_is_no_answer_of_a_company_that_was_sold(
 ):
     session.add(record(company, datetime(2026, 3, 1, tzinfo=UTC)))
     browser.fill("figures.answer", {"fate": "sold", "figure_turnover": "5000"}, token=link)
-    assert told(session) == [("turnover", 1, 500_000, "company")]
+    assert figure_values(session) == [("turnover", 1, 500_000, "company")]
 
 
 def test_the_same_as_before_is_what_the_company_told_and_not_what_a_register_says(
@@ -134,7 +139,7 @@ def test_a_silent_company_is_followed_in_registers_but_nobody_who_trades_alone(
     later(2026, 4, 1)
     run_jobs()
     run_jobs()
-    assert told(session) == [("employees", 1, 1200, "register")]
+    assert figure_values(session) == [("employees", 1, 1200, "register")]
     assert figure_request.state is STATES.OPEN
     figure_request.fate, figure_request.state = CompanyFate.UNREACHABLE, STATES.ACCEPTED
     figure_request.answered_at = datetime(2026, 4, 1, tzinfo=UTC)
@@ -168,7 +173,7 @@ def test_who_answers_no_more_is_followed_in_registers_until_five_years_after_the
     assert [(day.year, value) for day, value in session.execute(query.order_by("as_of"))] == [
         (2026, 2000), (2027, 2100), (2028, 2200), (2029, 2300), (2030, 2400), (2031, 2500),
     ]  # fmt: skip
-    assert {source for *_value, source in told(session)} == {"register"}
+    assert {source for *_value, source in figure_values(session)} == {"register"}
 
 
 def test_who_answers_late_reads_where_a_figure_comes_from_that_was_looked_up(
@@ -177,7 +182,7 @@ def test_who_answers_late_reads_where_a_figure_comes_from_that_was_looked_up(
     session.add(record(company, datetime(2026, 3, 20, tzinfo=UTC)))
     later(2026, 4, 1)
     run_jobs()
-    assert told(session) == [("employees", 1, 1200, "register")]
+    assert figure_values(session) == [("employees", 1, 1200, "register")]
     page = browser.get("figures.answer", token=link)
     assert "The register says 12 (Enhetsregisteret)" in page.text
 
@@ -192,7 +197,7 @@ def test_a_silent_company_is_followed_also_where_another_has_told_its_figures(
     for day in (3, 31):
         later(2026, 3, day)
         run_jobs()
-    assert told(session)[-1] == ("employees", 1, 1200, "register")
+    assert figure_values(session)[-1] == ("employees", 1, 1200, "register")
 
 
 def test_companies_that_no_register_knows_keep_nobody_from_being_looked_up(
@@ -206,7 +211,7 @@ def test_companies_that_no_register_knows_keep_nobody_from_being_looked_up(
     monkeypatch.setattr(figure_requests, "AT_ONCE", 1)
     later(2026, 3, 31)
     run_jobs()
-    assert told(session) == [("employees", 1, 1200, "register")]
+    assert figure_values(session) == [("employees", 1, 1200, "register")]
 
 
 def test_that_a_company_is_bankrupt_stands_there_and_is_only_confirmed(
@@ -267,7 +272,10 @@ def test_figures_of_a_day_stay_when_the_company_closes_later(
     setattr(known, news, value)
     known.asked_at = clock.now()
     run_jobs()
-    assert (figure_request.fate, told(session)) == (None, [("employees", 1, 1200, "register")])
+    assert (figure_request.fate, figure_values(session)) == (
+        None,
+        [("employees", 1, 1200, "register")],
+    )
     for day in ((2026, 8, 31), (2026, 10, 1)):
         later(*day)
         run_jobs()
@@ -294,4 +302,4 @@ def test_an_applicant_who_was_not_reached_is_looked_up_only_while_it_agrees(
         browser.send("programmes.take_back_figures", id=application.id)
     session.add(record(company, clock.now()))
     run_jobs()
-    assert told(session) == ([] if takes_back else [("employees", 1, 1200, "register")])
+    assert figure_values(session) == ([] if takes_back else [("employees", 1, 1200, "register")])

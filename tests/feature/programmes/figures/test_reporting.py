@@ -20,7 +20,7 @@ from portal.models import (
     StaffGrant,
 )
 from portal.platform.database import transaction
-from tests.feature.programmes.figures.request_steps import accounts, newest_link, told
+from tests.feature.programmes.figures.request_steps import accounts, figure_values, newest_link
 from tests.feature.programmes.records import actions, mails
 
 STATES = FigureRequestState
@@ -47,14 +47,14 @@ def test_opening_the_link_changes_nothing_and_blank_is_not_zero(
     assert "empty is not 0" in page.text
     assert browser.response.headers["Cache-Control"] == "no-store"
     session.refresh(figure_request)
-    assert (figure_request.state, figure_request.version, told(session)) == (
+    assert (figure_request.state, figure_request.version, figure_values(session)) == (
         STATES.OPEN,
         version,
         [],
     )
     browser.fill("figures.answer", {"figure_employees": "3", "figure_grants_raised": "0"},
                  token=link)  # fmt: skip
-    assert told(session) == [
+    assert figure_values(session) == [
         ("employees", 1, 300, "company"), ("grants_raised", 1, 0, "company"),
     ]  # fmt: skip
     assert figure_request.state is STATES.ANSWERED
@@ -67,7 +67,7 @@ def test_nothing_at_all_and_nonsense_are_explained(browser, session, link):
     page = browser.fill("figures.answer", {"figure_employees": "many"}, token=link, expect=422)
     assert page.select_one("#figure_employees")["value"] == "many"
     assert "You wrote “many”" in page.text
-    assert told(session) == []
+    assert figure_values(session) == []
 
 
 def test_five_unchanged_figures_are_two_taps(browser, session, later, link, run_jobs):
@@ -93,7 +93,7 @@ def test_five_unchanged_figures_are_two_taps(browser, session, later, link, run_
         | {"fate": "trading"},
         token=newer,
     )
-    assert told(session)[3:] == [
+    assert figure_values(session)[3:] == [
         ("employees", 1, 300, "company"), ("turnover", 1, 120_000_000, "company"),
         ("grants_raised", 1, 0, "company"),
     ]  # fmt: skip
@@ -118,7 +118,7 @@ def test_a_slip_of_the_thousands_is_asked_about_and_never_refused(
             "figures.answer", again | ({"figure_turnover_meant": "yes"} if means else {}),
             token=newer,
         )  # fmt: skip
-        assert told(session)[-1][2] == kept * 100
+        assert figure_values(session)[-1][2] == kept * 100
 
 
 def test_without_an_answer_from_before_the_register_tells_a_slip(
@@ -160,11 +160,11 @@ def test_sent_twice_it_is_told_once_and_a_colleague_does_not_overwrite_it(
     answers = {"figure_employees": "3", "fate": "trading", "edited_version": version}
     browser.send("figures.answer", answers, token=link)
     browser.send("figures.answer", answers, token=link)
-    assert len(told(session)) == 1
+    assert len(figure_values(session)) == 1
     other = answers | {"figure_employees": "4"}
     page = browser.send("figures.answer", other, token=link, expect=409)
     assert page.select_one(".theirs p").text.strip() == "3"
-    assert told(session) == [("employees", 1, 300, "company")]
+    assert figure_values(session) == [("employees", 1, 300, "company")]
 
 
 def test_somebody_elses_link_opens_nothing(browser, session, make, place, link, cohort, run_jobs):
@@ -358,7 +358,7 @@ def test_what_was_told_in_another_cohort_for_the_same_time_is_only_confirmed(
     page = browser.fill("figures.answer", {"same": "1"}, token=link, expect=200)
     filled = {box["name"]: box.get("value", "") for box in page.select("main form input[name]")}
     browser.send("figures.answer", filled | {"fate": "trading"}, token=link)
-    assert told(session)[2:] == [
+    assert figure_values(session)[2:] == [
         ("employees", 1, 300, "company"), ("grants_raised", 1, 500_000, "company"),
     ]  # fmt: skip
 

@@ -24,7 +24,7 @@ from portal.models import (
 from portal.platform import signals
 from portal.platform.database import transaction
 from tests.factories.base import days
-from tests.feature.programmes.figures.request_steps import newest_link, told
+from tests.feature.programmes.figures.request_steps import figure_values, newest_link
 from tests.feature.programmes.records import mails
 from tests.support.erasure import erase
 
@@ -115,7 +115,10 @@ def test_staff_ask_back_and_accept(browser, session, figure_request, link, team,
     assert "300, or 3?" in browser.get("figures.answer", token=again).text
     given = {"figure_employees": "3", "reply": "A slip: we are three."}
     browser.fill("figures.answer", given, token=again)
-    assert told(session) == [("employees", 1, 30_000, "company"), ("employees", 2, 300, "company")]
+    assert figure_values(session) == [
+        ("employees", 1, 30_000, "company"),
+        ("employees", 2, 300, "company"),
+    ]
     browser.sign_in(team)
     assert (
         "A slip: we are three."
@@ -190,7 +193,7 @@ def test_what_staff_learn_elsewhere_has_its_source(browser, session, figure_requ
     assert page.find("dt", string="Where we know it from").find_next("dd").text == "By telephone"
     more = learned | {"fate": "trading" if fate == "closed" else fate, "figure_employees": "2"}
     browser.fill("programmes.enter_figures", more, id=figure_request.id)
-    assert told(session) == [("employees", 1, 200, "staff")]
+    assert figure_values(session) == [("employees", 1, 200, "staff")]
     assert "By telephone" in browser.get("programmes.figure_request", id=figure_request.id).text
 
 

@@ -10,7 +10,12 @@ from portal.extensions import db
 from portal.models import FigureRequest, Participation
 from portal.programmes.queries.figure_curves import own_figures
 from tests.factories.base import days
-from tests.feature.programmes.figures.request_steps import accounts, newest_link, record, told
+from tests.feature.programmes.figures.request_steps import (
+    accounts,
+    figure_values,
+    newest_link,
+    record,
+)
 
 pytestmark = pytest.mark.both_databases
 
@@ -68,7 +73,7 @@ def test_an_empty_field_at_the_end_is_not_called_no_answer_ever(answer_on, portf
 def test_who_has_closed_confirms_nothing_that_stood_in_the_fields(browser, session, company, link):
     session.add(record(company, clock.now()))
     browser.fill("figures.answer", {"fate": "closed"}, token=link)
-    assert told(session) == []
+    assert figure_values(session) == []
 
 
 def test_a_figure_below_zero_is_neither_filled_in_nor_taken(browser, session, company, link):

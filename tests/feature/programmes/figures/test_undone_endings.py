@@ -32,7 +32,7 @@ def each_quarter(session, cohort):
 
 
 @pytest.fixture
-def tell(browser, session):
+def report_jobs(browser, session):
     """Answer the newest letter."""
     return lambda jobs: browser.fill(
         "figures.answer", {"figure_employees": jobs}, token=newest_link(session)
@@ -68,7 +68,7 @@ def end_on(browser, team, cohort, run_jobs):
 
 @pytest.mark.both_databases
 def test_a_company_that_ends_again_on_the_same_day_is_asked_about_its_end(
-    browser, session, figure_request, place, run_jobs, graduate_by_mistake, tell
+    browser, session, figure_request, place, run_jobs, graduate_by_mistake, report_jobs
 ):
     graduate_by_mistake()
     browser.fill("programmes.finish_participation", {"reason": "Half a year."}, id=place.id)
@@ -82,12 +82,12 @@ def test_a_company_that_ends_again_on_the_same_day_is_asked_about_its_end(
 
 @pytest.mark.parametrize("state", [S.OPEN, S.ANSWERED])
 def test_a_cohort_that_gets_its_last_day_back_has_the_figures_of_its_end(
-    session, figure_request, later, run_jobs, end_on, tell, state
+    session, figure_request, later, run_jobs, end_on, report_jobs, state
 ):
     later(2026, 9, 1)
     run_jobs()
     if state is S.ANSWERED:
-        tell("5")
+        report_jobs("5")
     end_on("2026-12-15")
     end_on("2026-08-31")
     end = requests(session)[-1]
@@ -108,12 +108,12 @@ def test_an_end_that_was_put_off_and_not_answered_does_not_stand_for_the_next_qu
 
 @pytest.mark.both_databases
 def test_a_company_that_was_taken_back_counts_with_what_it_told(
-    app, browser, session, cohort, figure_request, later, run_jobs, graduate_by_mistake, tell
+    app, browser, session, cohort, figure_request, later, run_jobs, graduate_by_mistake, report_jobs
 ):
-    tell("2")
+    report_jobs("2")
     later(2026, 6, 2)
     run_jobs()
-    tell("5")
+    report_jobs("5")
     graduate_by_mistake()
     page = browser.get("programmes.cohort_figures", id=cohort.id)
     assert "2 → 5" in page.text
@@ -125,9 +125,9 @@ def test_a_company_that_was_taken_back_counts_with_what_it_told(
 
 
 def test_a_request_that_was_taken_back_is_no_time_and_no_line(
-    browser, cohort, figure_request, graduate_by_mistake, tell
+    browser, cohort, figure_request, graduate_by_mistake, report_jobs
 ):
-    tell("2")
+    report_jobs("2")
     graduate_by_mistake()
     page = browser.get("programmes.cohort_figures", id=cohort.id)
     assert not page.select("option[value^=end]")
@@ -136,9 +136,9 @@ def test_a_request_that_was_taken_back_is_no_time_and_no_line(
 
 
 def test_what_a_company_owed_before_it_was_taken_back_is_on_its_desk_still(
-    browser, figure_request, founder, later, run_jobs, graduate_by_mistake, tell, session
+    browser, figure_request, founder, later, run_jobs, graduate_by_mistake, report_jobs, session
 ):
-    tell("2")
+    report_jobs("2")
     later(2026, 6, 2)
     run_jobs()
     quarter = requests(session)[-1]
@@ -220,12 +220,12 @@ def test_an_applicant_who_agrees_again_is_asked_again(
 @pytest.mark.both_databases
 @pytest.mark.parametrize("reopened_on", [(8, 28), (11, 10)])
 def test_the_end_stays_the_end_when_a_cohort_is_completed_anew(
-    session, figure_request, later, run_jobs, tell, complete, reopen, reopened_on
+    session, figure_request, later, run_jobs, report_jobs, complete, reopen, reopened_on
 ):
     later(2026, 8, 28)
     complete()
     run_jobs()
-    tell("5")
+    report_jobs("5")
     later(2026, *reopened_on)
     reopen()
     complete()
@@ -247,9 +247,9 @@ def test_a_quarter_on_or_after_the_last_day_is_the_end(
 
 
 def test_a_request_that_a_later_one_replaced_is_not_reminded_of(
-    session, figure_request, later, run_jobs, tell, complete
+    session, figure_request, later, run_jobs, report_jobs, complete
 ):
-    tell("2")
+    report_jobs("2")
     later(2026, 6, 2)
     run_jobs()
     later(2026, 6, 5)

@@ -43,7 +43,7 @@ def review(browser, session, make, company, founder, reader):
     return new_review
 
 
-def asked(page) -> list[str]:
+def question_labels(page) -> list[str]:
     return [label.text for label in page.select(".facts > dt")]
 
 
@@ -52,7 +52,7 @@ def test_a_reviewer_reads_every_answer_that_was_sent_and_none_that_was_hidden(
 ):
     browser.sign_in(reader)
     page = browser.get("programmes.review", id=review.id)
-    assert len(asked(page)) == 14
+    assert len(question_labels(page)) == 14
     assert HIDDEN not in str(page)
     assert "+4791234567" in page.text
     assert [cell.text for cell in page.select("dd table td")] == [
@@ -70,7 +70,7 @@ def test_a_blind_reviewer_reads_the_open_answers_alone(browser, session, reader,
     session.commit()
     browser.sign_in(reader)
     page = browser.get("programmes.review", id=review.id)
-    assert asked(page) == [
+    assert question_labels(page) == [
         "What about yesno?", "What about amount?", "What about rows?", "Tell us more",
     ]  # fmt: skip
     for word in (HIDDEN, "nordlys", "91234567", "budget"):

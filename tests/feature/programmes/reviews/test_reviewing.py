@@ -36,7 +36,7 @@ def reader(make):
 
 
 @pytest.fixture
-def given(make, session, read, reader):
+def task(make, session, read, reader):
     """An application that Eva was given, not yet begun."""
     scored = read("Alfa", 80.0)[0]
     make.RubricCriterion(stage=read.stage, label_en="Team", weight=2)
@@ -114,10 +114,10 @@ def test_nobody_is_asked_while_a_line_is_wrong(browser, session, team, read):
 
 
 def test_who_read_for_the_programme_before_is_asked_by_a_tick(
-    browser, session, make, team, reader, given
+    browser, session, make, team, reader, task
 ):
     """Given is what somebody reads in an earlier call of the programme."""
-    call = make.Call(programme=given.stage.call.programme)
+    call = make.Call(programme=task.stage.call.programme)
     stage = make.CallStage(call=call)
     browser.sign_in(team)
     browser.fill("programmes.reviewers", {"earlier": reader.id}, id=stage.id)
@@ -142,98 +142,98 @@ def test_somebody_whose_own_company_applies_is_not_asked_to_read(
     assert session.scalars(select(OutgoingMail)).all() == []
 
 
-def test_ties_are_asked_before_anything_is_read(browser, session, reader, given):
+def test_ties_are_asked_before_anything_is_read(browser, session, reader, task):
     browser.sign_in(reader)
     assert "Alfa" in browser.get("programmes.reviews").text
     doubt = {"kind": "none", "note": "I taught the founder."}
-    page = browser.fill("programmes.ties", doubt, id=given.id, expect=422)
+    page = browser.fill("programmes.ties", doubt, id=task.id, expect=422)
     assert "only with a tie" in page.select_one("#note-error").text
-    browser.get("programmes.review", id=given.id, expect=302)
-    browser.fill("programmes.ties", {"kind": "none"}, id=given.id)
-    assert "We make subtitles." in browser.get("programmes.review", id=given.id).text
+    browser.get("programmes.review", id=task.id, expect=302)
+    browser.fill("programmes.ties", {"kind": "none"}, id=task.id)
+    assert "We make subtitles." in browser.get("programmes.review", id=task.id).text
 
 
 def test_who_applied_meanwhile_does_not_open_an_application_of_a_competitor(
-    browser, make, reader, given
+    browser, make, reader, task
 ):
     own = make.Affiliation(person=reader).organisation
-    make.Application(call=given.stage.call, organisation=own)
+    make.Application(call=task.stage.call, organisation=own)
     browser.sign_in(reader)
     for _time in range(2):
-        browser.fill("programmes.ties", {"kind": "none"}, id=given.id)
+        browser.fill("programmes.ties", {"kind": "none"}, id=task.id)
         assert "your company applies, too" in browser.get("programmes.reviews").text
-        browser.get("programmes.review", id=given.id, expect=302)
+        browser.get("programmes.review", id=task.id, expect=302)
 
 
 def test_an_upheld_conflict_takes_the_application_away_and_a_cleared_one_gives_it_back(
-    browser, another_browser, session, team, reader, given
+    browser, another_browser, session, team, reader, task
 ):
     browser.sign_in(reader)
-    browser.fill("programmes.ties", {"kind": "family", "note": "My sister."}, id=given.id)
-    browser.get("programmes.review", id=given.id, expect=302)
+    browser.fill("programmes.ties", {"kind": "family", "note": "My sister."}, id=task.id)
+    browser.get("programmes.review", id=task.id, expect=302)
     assert "The team looks at your tie" in browser.get("programmes.reviews").text
     conflict = session.scalars(select(ConflictOfInterest)).one()
     another_browser.sign_in(team)
     another_browser.send("programmes.uphold_conflict", id=conflict.id)
-    browser.get("programmes.review", id=given.id, expect=404)
+    browser.get("programmes.review", id=task.id, expect=404)
     assert "Alfa" not in browser.get("programmes.reviews").text
     another_browser.send("programmes.clear_conflict", id=conflict.id)
-    assert "We make subtitles." in browser.get("programmes.review", id=given.id).text
+    assert "We make subtitles." in browser.get("programmes.review", id=task.id).text
 
 
 def test_a_tie_that_is_seen_while_reading_is_told_then_also_after_one_that_was_cleared(
-    browser, another_browser, session, team, reader, given
+    browser, another_browser, session, team, reader, task
 ):
     browser.sign_in(reader)
     another_browser.sign_in(team)
-    browser.fill("programmes.ties", {"kind": "none"}, id=given.id)
+    browser.fill("programmes.ties", {"kind": "none"}, id=task.id)
     for kind in ("family", "business"):
-        page = browser.get("programmes.review", id=given.id)
-        assert page.select_one(f"main a[href='/programmes/reviews/{given.id}/ties']")
-        browser.fill("programmes.ties", {"kind": kind}, id=given.id)
-        browser.get("programmes.review", id=given.id, expect=302)
+        page = browser.get("programmes.review", id=task.id)
+        assert page.select_one(f"main a[href='/programmes/reviews/{task.id}/ties']")
+        browser.fill("programmes.ties", {"kind": kind}, id=task.id)
+        browser.get("programmes.review", id=task.id, expect=302)
         session.rollback()
         conflict = session.scalars(select(ConflictOfInterest)).one()
         assert (conflict.kind, conflict.state) == (kind, "open")
         another_browser.send("programmes.clear_conflict", id=conflict.id)
 
 
-def test_a_review_counts_once_it_is_finished(browser, session, reader, given):
+def test_a_review_counts_once_it_is_finished(browser, session, reader, task):
     browser.sign_in(reader)
-    browser.fill("programmes.ties", {"kind": "none"}, id=given.id)
+    browser.fill("programmes.ties", {"kind": "none"}, id=task.id)
     assert "Begun" not in browser.get("programmes.reviews").text
-    browser.fill("programmes.review", answers(session, given, "4"), id=given.id)
+    browser.fill("programmes.review", answers(session, task, "4"), id=task.id)
     assert "Begun" in browser.get("programmes.reviews").text
     result = session.scalars(select(StageResult)).one()
     assert (result.score, result.reviews) == (80, 1)
-    browser.fill("programmes.review", answers(session, given, "4", finished="y"), id=given.id)
+    browser.fill("programmes.review", answers(session, task, "4", finished="y"), id=task.id)
     session.expire_all()
-    assert (given.state, given.score) == (ReviewState.SUBMITTED, 75)
+    assert (task.state, task.score) == (ReviewState.SUBMITTED, 75)
     assert (result.score, result.reviews, result.spread) == (77.5, 2, 5)
 
 
-def test_the_desk_leads_to_reviews_while_they_can_be_changed(browser, session, reader, given):
-    given.state, given.submitted_at = ReviewState.SUBMITTED, days(-1)
+def test_the_desk_leads_to_reviews_while_they_can_be_changed(browser, session, reader, task):
+    task.state, task.submitted_at = ReviewState.SUBMITTED, days(-1)
     session.commit()
     browser.sign_in(reader)
     assert browser.get("site.desk").select_one("main a[href='/programmes/reviews']")
-    given.application.state = ApplicationState.UNSUCCESSFUL
+    task.application.state = ApplicationState.UNSUCCESSFUL
     session.commit()
     assert not browser.get("site.desk").select_one("main a[href='/programmes/reviews']")
 
 
 def test_an_applicant_reads_what_is_shared_once_a_decision_is_published(
-    browser, another_browser, make, session, team, colleague, reader, given
+    browser, another_browser, make, session, team, colleague, reader, task
 ):
-    [team_criterion], application = given.stage.criteria, given.application
-    told = make.RubricCriterion(stage=given.stage, label_en="Market", shared=True)
+    [team_criterion], application = task.stage.criteria, task.application
+    told = make.RubricCriterion(stage=task.stage, label_en="Market", shared=True)
     browser.sign_in(reader)
-    browser.fill("programmes.ties", {"kind": "none"}, id=given.id)
-    why = browser.get("programmes.review", id=given.id).select_one(f"#comment_{told.id.hex}-help")
+    browser.fill("programmes.ties", {"kind": "none"}, id=task.id)
+    why = browser.get("programmes.review", id=task.id).select_one(f"#comment_{told.id.hex}-help")
     assert "The applicant reads it, without your name" in why.text
     said = {f"score_{told.id.hex}": "4", f"comment_{told.id.hex}": "Ask ten customers."}
     said |= {f"comment_{team_criterion.id.hex}": "They quarrel.", "finished": "y"}
-    browser.fill("programmes.review", answers(session, given, "2", **said), id=given.id)
+    browser.fill("programmes.review", answers(session, task, "2", **said), id=task.id)
 
     another_browser.sign_in(make.colleague(application.organisation))
     at = {"id": application.id}
@@ -248,48 +248,46 @@ def test_an_applicant_reads_what_is_shared_once_a_decision_is_published(
     assert reader.name not in page.text
 
 
-def test_what_has_to_be_scored_is_scored_before_it_is_finished(browser, session, reader, given):
+def test_what_has_to_be_scored_is_scored_before_it_is_finished(browser, session, reader, task):
     browser.sign_in(reader)
-    browser.fill("programmes.ties", {"kind": "none"}, id=given.id)
-    assert "I cannot judge it" not in browser.get("programmes.review", id=given.id).text
-    sent = answers(session, given, "", finished="y")
-    page = browser.send("programmes.review", sent, id=given.id, expect=422)
+    browser.fill("programmes.ties", {"kind": "none"}, id=task.id)
+    assert "I cannot judge it" not in browser.get("programmes.review", id=task.id).text
+    sent = answers(session, task, "", finished="y")
+    page = browser.send("programmes.review", sent, id=task.id, expect=422)
     assert "Choose a number." in page.text
 
 
-def test_all_that_a_review_lacks_is_told_at_once(browser, session, make, reader, given):
-    [first] = given.stage.criteria
+def test_all_that_a_review_lacks_is_told_at_once(browser, session, make, reader, task):
+    [first] = task.stage.criteria
     first.comment = CommentRule.EXTREMES
-    make.RubricCriterion(stage=given.stage, label_en="Market", comment=CommentRule.ALWAYS)
+    make.RubricCriterion(stage=task.stage, label_en="Market", comment=CommentRule.ALWAYS)
     session.commit()
     browser.sign_in(reader)
-    browser.fill("programmes.ties", {"kind": "none"}, id=given.id)
-    sent = answers(session, given, "5", finished="y")
-    page = browser.send("programmes.review", sent, id=given.id, expect=422)
+    browser.fill("programmes.ties", {"kind": "none"}, id=task.id)
+    sent = answers(session, task, "5", finished="y")
+    page = browser.send("programmes.review", sent, id=task.id, expect=422)
     why = "Write a sentence that says why."
     assert [each.text for each in page.select("p.error")] == [why, "Choose a number.", why]
 
 
-def test_a_reviewer_reads_when_a_score_needs_a_reason(browser, reader, given):
+def test_a_reviewer_reads_when_a_score_needs_a_reason(browser, reader, task):
     browser.sign_in(reader)
-    browser.fill("programmes.ties", {"kind": "none"}, id=given.id)
-    [criterion] = given.stage.criteria
+    browser.fill("programmes.ties", {"kind": "none"}, id=task.id)
+    [criterion] = task.stage.criteria
     for rule, label, hint in (
         (CommentRule.NEVER, "Why (optional)", None),
         (CommentRule.EXTREMES, "Why", "Write it when you give a 1 or a 5."),
         (CommentRule.ALWAYS, "Why", "Write it whatever number you give."),
     ):
         criterion.comment = rule
-        page, name = browser.get("programmes.review", id=given.id), f"comment_{criterion.id.hex}"
+        page, name = browser.get("programmes.review", id=task.id), f"comment_{criterion.id.hex}"
         assert page.select_one(f"label[for={name}]").text == label
         assert [each.text for each in page.select(f"#{name}-help")] == [hint] * bool(hint)
 
 
-def test_changing_how_many_one_reads_keeps_the_ties_that_were_named(
-    browser, session, reader, given
-):
+def test_changing_how_many_one_reads_keeps_the_ties_that_were_named(browser, session, reader, task):
     browser.sign_in(reader)
-    at = {"id": given.reviewer_id}
+    at = {"id": task.reviewer_id}
     said = {"capacity": "3", "ties": "Alfa\nMy brother’s firm", "confidential": "y"}
     browser.fill("programmes.accept_reviewing", said, **at)
     browser.fill("programmes.accept_reviewing", {"capacity": "5"}, **at)
@@ -297,48 +295,48 @@ def test_changing_how_many_one_reads_keeps_the_ties_that_were_named(
     assert named == ["Alfa", "My brother’s firm"]
 
 
-def test_more_ties_than_are_kept_are_refused_and_none_is_dropped(browser, session, reader, given):
+def test_more_ties_than_are_kept_are_refused_and_none_is_dropped(browser, session, reader, task):
     browser.sign_in(reader)
     said = {"capacity": "3", "ties": "\n".join(map(str, range(51))), "confidential": "y"}
-    page = browser.fill("programmes.accept_reviewing", said, id=given.reviewer_id, expect=422)
+    page = browser.fill("programmes.accept_reviewing", said, id=task.reviewer_id, expect=422)
     assert "Name at most 50 companies. These are 51." in page.text
     said["ties"] = "Alfa, Beta, " * 20
-    page = browser.fill("programmes.accept_reviewing", said, id=given.reviewer_id, expect=422)
+    page = browser.fill("programmes.accept_reviewing", said, id=task.reviewer_id, expect=422)
     assert "Write each company on a line of its own." in page.text
     assert session.scalars(select(ReviewerTie.name)).all() == []
 
 
-def test_a_blind_reviewer_learns_nothing_of_who_applied(browser, session, make, reader, given):
-    given.stage.blind = True
+def test_a_blind_reviewer_learns_nothing_of_who_applied(browser, session, make, reader, task):
+    task.stage.blind = True
     session.commit()
     browser.sign_in(reader)
-    for endpoint, about in (("programmes.reviews", {}), ("programmes.review", {"id": given.id})):
+    for endpoint, about in (("programmes.reviews", {}), ("programmes.review", {"id": task.id})):
         page = browser.get(endpoint, **about)
         assert "Alfa" not in str(page)
         assert "subtitles" not in str(page)
         assert "Application 1" in page.text
 
 
-def test_nobody_else_opens_a_review(browser, make, founder, given):
+def test_nobody_else_opens_a_review(browser, make, founder, task):
     browser.sign_in(founder)
-    browser.get("programmes.review", id=given.id, expect=404)
+    browser.get("programmes.review", id=task.id, expect=404)
 
 
 def test_staff_with_an_upheld_conflict_see_nothing_of_the_application(
-    browser, another_browser, session, make, team, colleague, given
+    browser, another_browser, session, make, team, colleague, task
 ):
-    tied = make.ConflictOfInterest(application=given.application, person=team)
+    tied = make.ConflictOfInterest(application=task.application, person=team)
     session.commit()
     browser.sign_in(team)
-    browser.get("programmes.assess", id=given.application_id)
+    browser.get("programmes.assess", id=task.application_id)
     another_browser.sign_in(colleague)
     another_browser.send("programmes.uphold_conflict", id=tied.id)
-    browser.get("programmes.assess", id=given.application_id, expect=404)
-    call = given.stage.call
+    browser.get("programmes.assess", id=task.application_id, expect=404)
+    call = task.stage.call
     for endpoint, about in (
         ("programmes.call_applications", {"id": call.id}),
-        ("programmes.stage", {"id": given.stage_id}),
-        ("programmes.reviewers", {"id": given.stage_id}),
+        ("programmes.stage", {"id": task.stage_id}),
+        ("programmes.reviewers", {"id": task.stage_id}),
     ):
         assert "Alfa" not in browser.get(endpoint, **about).text
     browser.open("GET", browser.address("programmes.export_applications", id=call.id, kind="csv"))
@@ -346,13 +344,13 @@ def test_staff_with_an_upheld_conflict_see_nothing_of_the_application(
 
 
 def test_staff_remind_whoever_is_late_or_has_not_answered_once_a_day(
-    browser, session, make, team, reader, given
+    browser, session, make, team, reader, task
 ):
-    given.stage.reviews_due_at = days(-1)
-    make.Reviewer(stage=given.stage, person=make.Person(name="Ola"), state=ReviewerState.INVITED)
+    task.stage.reviews_due_at = days(-1)
+    make.Reviewer(stage=task.stage, person=make.Person(name="Ola"), state=ReviewerState.INVITED)
     session.commit()
     browser.sign_in(team)
-    at = {"id": given.stage_id}
+    at = {"id": task.stage_id}
     assert browser.get("programmes.reviewers", **at).text.count("Late") == 1
     for _time in range(2):
         browser.send("programmes.remind_reviewers", **at)
@@ -360,24 +358,24 @@ def test_staff_remind_whoever_is_late_or_has_not_answered_once_a_day(
     assert [subject.split()[0] for subject in letters] == ["Due", "Would"]
 
 
-def test_once_a_day_is_by_the_day_of_the_cluster(browser, session, at, team, given):
+def test_once_a_day_is_by_the_day_of_the_cluster(browser, session, at, team, task):
     evening = days(2).astimezone(UTC).replace(hour=21, minute=30)
     letters = []
     for hours in (0, 2, 3):  # midnight in Oslo comes first, then midnight in UTC
         at(now := evening + timedelta(hours=hours))
         browser.sign_in(team, now=now)
-        browser.send("programmes.remind_reviewers", id=given.stage_id)
+        browser.send("programmes.remind_reviewers", id=task.stage_id)
         letters.append(len(session.scalars(select(OutgoingMail.id)).all()))
     assert letters == [1, 2, 2]
 
 
 @pytest.fixture
-def withdrawn(browser, make, given):
+def withdrawn(browser, make, task):
     """A review that is due soon, of an application that was withdrawn."""
-    given.stage.reviews_due_at = days(0.5)
-    browser.sign_in(make.colleague(given.application.organisation, "administrator"))
-    browser.fill("programmes.withdraw", id=given.application_id)
-    return given
+    task.stage.reviews_due_at = days(0.5)
+    browser.sign_in(make.colleague(task.application.organisation, "administrator"))
+    browser.fill("programmes.withdraw", id=task.application_id)
+    return task
 
 
 def test_the_portal_reminds_nobody_of_a_withdrawn_application(app, session, reader, withdrawn):
@@ -418,15 +416,15 @@ def test_a_withdrawn_application_keeps_nobody_from_one_more(browser, make, read,
 
 
 def test_a_cleared_conflict_gives_nothing_back_to_who_was_released(
-    browser, session, make, team, reader, given
+    browser, session, make, team, reader, task
 ):
-    conflict = make.ConflictOfInterest(application=given.application, person=reader)
+    conflict = make.ConflictOfInterest(application=task.application, person=reader)
     browser.sign_in(team)
     browser.send("programmes.uphold_conflict", id=conflict.id)
-    browser.send("programmes.release_reviewer", id=given.reviewer_id)
+    browser.send("programmes.release_reviewer", id=task.reviewer_id)
     browser.send("programmes.clear_conflict", id=conflict.id)
-    session.refresh(given)
-    assert given.state is ReviewState.VOID
+    session.refresh(task)
+    assert task.state is ReviewState.VOID
 
 
 def test_a_withdrawn_application_does_not_stand_as_unread(browser, reader, withdrawn):
@@ -438,23 +436,23 @@ def test_a_withdrawn_application_does_not_stand_as_unread(browser, reader, withd
         assert "0 of 1" not in page.text
 
 
-def test_who_is_blocked_is_not_reminded(app, browser, session, team, reader, given):
-    given.stage.reviews_due_at, reader.state = days(0.5), "blocked"
+def test_who_is_blocked_is_not_reminded(app, browser, session, team, reader, task):
+    task.stage.reviews_due_at, reader.state = days(0.5), "blocked"
     browser.sign_in(team)
-    browser.send("programmes.remind_reviewers", id=given.stage_id)
+    browser.send("programmes.remind_reviewers", id=task.stage_id)
     with app.app_context():
         jobs.remind_of_reviews()
     assert session.scalars(select(OutgoingMail.recipient)).all() == []
 
 
-def test_reviewers_are_reminded_of_a_later_deadline_too(app, browser, session, at, team, given):
-    given.stage.reviews_due_at = days(0.5)
+def test_reviewers_are_reminded_of_a_later_deadline_too(app, browser, session, at, team, task):
+    task.stage.reviews_due_at = days(0.5)
     session.commit()
     with app.app_context():
         jobs.remind_of_reviews()
     browser.sign_in(team)
     later = {"reviews_due_at": f"{days(10):%Y-%m-%dT%H:%M}"}
-    browser.fill("programmes.edit_stage", later, id=given.stage_id)
+    browser.fill("programmes.edit_stage", later, id=task.stage_id)
     at(days(9.5))
     with app.app_context():
         jobs.remind_of_reviews()
@@ -473,27 +471,27 @@ def test_nobody_says_yes_to_a_call_that_was_cancelled(browser, make, reader):
 
 
 def test_what_a_reviewer_cannot_judge_is_left_out_of_the_score(
-    browser, session, make, reader, given
+    browser, session, make, reader, task
 ):
-    name = f"score_{make.RubricCriterion(stage=given.stage, required=False).id.hex}"
+    name = f"score_{make.RubricCriterion(stage=task.stage, required=False).id.hex}"
     browser.sign_in(reader)
-    browser.fill("programmes.ties", {"kind": "none"}, id=given.id)
-    said = answers(session, given, "4", finished="y") | {name: "none"}
-    browser.fill("programmes.review", said, id=given.id)
-    assert given.score == 75
-    page = browser.get("programmes.review", id=given.id)
+    browser.fill("programmes.ties", {"kind": "none"}, id=task.id)
+    said = answers(session, task, "4", finished="y") | {name: "none"}
+    browser.fill("programmes.review", said, id=task.id)
+    assert task.score == 75
+    page = browser.get("programmes.review", id=task.id)
     chosen = page.select_one(f"[name={name}][checked]")["id"]
     assert page.select_one(f"label[for={chosen}]").text == "I cannot judge it"
 
 
 def test_a_draft_tells_what_cannot_be_judged_from_what_is_not_answered_yet(
-    browser, session, make, reader, given
+    browser, session, make, reader, task
 ):
-    criteria = [make.RubricCriterion(stage=given.stage, required=False) for _each in range(2)]
+    criteria = [make.RubricCriterion(stage=task.stage, required=False) for _each in range(2)]
     ticked, later = (criterion.id.hex for criterion in criteria)
     browser.sign_in(reader)
-    browser.fill("programmes.ties", {"kind": "none"}, id=given.id)
+    browser.fill("programmes.ties", {"kind": "none"}, id=task.id)
     said = {f"score_{ticked}": "none", f"comment_{later}": "Ask about this."}
-    browser.send("programmes.review", answers(session, given, "4") | said, id=given.id)
-    form = filled_in(browser.get("programmes.review", id=given.id).select_one("main form"))
+    browser.send("programmes.review", answers(session, task, "4") | said, id=task.id)
+    form = filled_in(browser.get("programmes.review", id=task.id).select_one("main form"))
     assert (form[f"score_{ticked}"], form.get(f"score_{later}")) == ("none", None)
