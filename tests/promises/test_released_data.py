@@ -16,7 +16,7 @@ from sqlalchemy import String, cast, func, select, text, type_coerce
 
 from portal import create_app
 from portal.extensions import db
-from portal.models import Answer, Indicator, Person, StoredFile
+from portal.models import Answer, Cluster, Indicator, Person, StoredFile
 from portal.search import index
 from tests.promises.released import RELEASED, RELEASES
 from tests.support.browser import Browser
@@ -52,6 +52,8 @@ def test_an_instance_opens_whole(instance):
         assert counted(before.keys()) == before
         assert index.is_missing(), "so that `prepare` makes the index again"
         assert db.session.scalar(select(func.count(Indicator.id))) == 31  # of the label
+        periods = select(Cluster.note_years, Cluster.figure_years)
+        assert db.session.execute(periods).one() == (5, 10)
         logo = db.session.scalar(
             select(StoredFile.id).where(StoredFile.owner_type == "organisation")
         )
