@@ -74,10 +74,10 @@ def own_figures(place: Participation | Application, *, actor: Actor | None) -> O
         if row.valid is not None:
             by_figure[row.Figure].append(row)
     others: Mapping[UUID, Sequence[int]] = {}
-    if answers and isinstance(place, Participation):
+    if by_figure and isinstance(place, Participation):
         own = {place.organisation_id, *(actor.organisation_ids if actor else ())}
         ends = {figure.id: points[-1].FigureRequest for figure, points in by_figure.items()}
-        others = values_of_others(place, answers[-1].FigureRequest, own=own, ends=ends)
+        others = values_of_others(place, ends, own=own)
     waits = [row.FigureRequest for row in rows if row.FigureRequest.state in UNANSWERED]
     curves = [
         make_curve(figure, figure_rows, others.get(figure.id, ()))
@@ -107,17 +107,13 @@ def own_rows(place: Participation | Application) -> Sequence[OwnRow]:
 
 
 def values_of_others(
-    place: Participation,
-    request: FigureRequest,
-    *,
-    own: set[UUID],
-    ends: Mapping[UUID, FigureRequest] | None = None,
+    place: Participation, ends: Mapping[UUID, FigureRequest], *, own: set[UUID]
 ) -> Mapping[UUID, Sequence[int]]:
-    """Return the values of the cohort's other companies for the same time, in order of answer.
+    """Return the values of the cohort's other companies, in order of answer.
 
-    With `ends`, each figure is taken at the time of the request at which its curve ends.
+    `ends` names by figure the request at which its curve ends: the values are of that time.
     """
-    times = [(FigureValue.figure_id == id) & is_at_time_of(end) for id, end in (ends or {}).items()]
+    times = [(FigureValue.figure_id == id) & is_at_time_of(end) for id, end in ends.items()]
     rows = (
         select(FigureRequest.id, FigureValue.figure_id, FigureValue.hundredths)
         .join(FigureRequest.participation)
@@ -125,7 +121,7 @@ def values_of_others(
         .where(
             Participation.cohort_id == place.cohort_id,
             ~is_second_place(),
-            or_(*times) if times else is_at_time_of(request),
+            or_(*times),
             FigureRequest.state.in_(REPORTED),
             FigureRequest.fate.is_distinct_from(CompanyFate.UNREACHABLE),  # theirs are registers'
             FigureRequest.organisation_id.not_in(own),

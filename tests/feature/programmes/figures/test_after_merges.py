@@ -97,7 +97,7 @@ def test_the_two_are_one_of_the_others_in_a_range(
     merge(kept, lost)
     own = session.scalars(select(FigureRequest).filter_by(participation=reader)).one()
     with app.app_context():
-        others = values_of_others(reader, own, own={reader.organisation_id})
+        others = values_of_others(reader, {employees.id: own}, own={reader.organisation_id})
     assert others == {employees.id: [20_00]}
 
 
