@@ -3,19 +3,10 @@
 The portal's own words are kept in both languages, in columns like `purpose` and `purpose_nb`.
 """
 
-from portal.core.wording import Bilingual, Sentence
-from portal.platform.language import in_language, translate_sentence, translate_value
+from portal.core.wording import Bilingual
+from portal.platform.language import translate_value
 
 Words = str | Bilingual
-
-
-def in_both(sentence: Sentence) -> Bilingual:
-    """Translate a sentence into both languages, for storing."""
-    texts = []
-    for language in ("en", "nb"):
-        with in_language(language):
-            texts.append(str(translate_sentence(sentence)))
-    return Bilingual(*texts)
 
 
 def text_columns(name: str, words: Words) -> dict[str, str | None]:

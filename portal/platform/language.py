@@ -200,6 +200,15 @@ def translate_sentence(sentence: Sentence) -> str:
     return text
 
 
+def in_both(sentence: Sentence) -> Bilingual:
+    """Translate a sentence into both languages, for storing."""
+    texts = []
+    for language in ("en", "nb"):
+        with in_language(language):
+            texts.append(str(translate_sentence(sentence)))
+    return Bilingual(*texts)
+
+
 class Gaps(dict[str, object]):
     """What stands in the gaps of a sentence, put into words only where there is such a gap."""
 

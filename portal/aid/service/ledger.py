@@ -22,7 +22,7 @@ from portal.aid.queries.ledger import REGISTER
 from portal.aid.rules import working_days_after
 from portal.aid.service.ceilings import require_room
 from portal.aid.service.valuation import AidValue
-from portal.aid.wording import Words, in_both, stored_text, text_columns
+from portal.aid.wording import Words, stored_text, text_columns
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Bilingual, Money, Sentence
 from portal.extensions import db
@@ -44,6 +44,7 @@ from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.database import lock_by_name
+from portal.platform.language import in_both
 from portal.platform.locks import lock
 from portal.platform.organisations import people_who_bind
 

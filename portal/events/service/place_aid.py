@@ -13,7 +13,6 @@ from portal.aid.service import ledger
 from portal.aid.service.ceilings import require_room
 from portal.aid.service.ledger import AidWords
 from portal.aid.service.valuation import AidValue
-from portal.aid.wording import in_both
 from portal.core.errors import Refused
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.core.workflow import Step
@@ -30,6 +29,7 @@ from portal.models import (
 )
 from portal.platform.cluster import today
 from portal.platform.exchange_rates import KRONER
+from portal.platform.language import in_both
 
 GIVEN_BACK = Sentence(N_("The place was given back."))
 NOT_GRANTED = Sentence(N_("This place counts as aid to the company, which cannot be granted now."))

@@ -9,13 +9,13 @@ from portal.aid.queries.ledger import entries_about, taken_back
 from portal.aid.service import ledger
 from portal.aid.service.ledger import AidWords
 from portal.aid.service.valuation import AidValue
-from portal.aid.wording import in_both, stored_text
+from portal.aid.wording import stored_text
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
 from portal.models import Actor, AidEntry, AidHold, AidKind, AidScheme, HelpRequest
 from portal.platform.cluster import today
 from portal.platform.exchange_rates import KRONER
-from portal.platform.language import in_language, localized_text
+from portal.platform.language import in_both, in_language, localized_text
 
 UNUSED = N_("Not used: %(number)s of %(agreed)s.")
 

@@ -7,7 +7,6 @@ from uuid import UUID
 
 from sqlalchemy import Row, select
 
-from portal.aid.wording import in_both
 from portal.extensions import db
 from portal.models import (
     PORTAL,
@@ -20,6 +19,7 @@ from portal.models import (
     Programme,
     StaffRole,
 )
+from portal.platform.language import in_both
 from portal.programmes.queries.portfolio import distinct_name, requested_figures
 from portal.programmes.queries.portfolio_changes import (
     First,

@@ -5,7 +5,6 @@ from uuid import UUID
 
 from sqlalchemy import select
 
-from portal.aid.wording import in_both
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
@@ -13,6 +12,7 @@ from portal.models import Actor, Cohort, CohortState, FigureMoment, Participatio
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
+from portal.platform.language import in_both
 from portal.platform.locks import lock
 from portal.programmes import policy
 from portal.programmes.audit_actions import CohortAction

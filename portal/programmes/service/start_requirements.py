@@ -6,7 +6,6 @@ from uuid import UUID
 
 from sqlalchemy import delete
 
-from portal.aid.wording import in_both
 from portal.core.errors import Clash, Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
@@ -20,7 +19,7 @@ from portal.models import (
 )
 from portal.platform import audit
 from portal.platform.audit import About
-from portal.platform.language import translate_sentence
+from portal.platform.language import in_both, translate_sentence
 from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes import policy

@@ -10,7 +10,7 @@ from portal.aid.queries import ledger as aid_queries
 from portal.aid.service import ceilings, ledger
 from portal.aid.service.ledger import AidWords
 from portal.aid.service.valuation import AidValue, euro_rate
-from portal.aid.wording import in_both, stored_text
+from portal.aid.wording import stored_text
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
@@ -29,6 +29,7 @@ from portal.models import (
 from portal.platform import audit, mail
 from portal.platform.cluster import today
 from portal.platform.exchange_rates import EURO, KRONER, latest_rates
+from portal.platform.language import in_both
 from portal.platform.locks import lock
 from portal.platform.reminders import was_reminded
 from portal.programmes import policy
