@@ -29,4 +29,4 @@ class AidAction(AuditAction):
     SCHEME_ADDED = "aid_scheme.added", N_("Legal basis of aid added")
     SCHEME_ARCHIVED = "aid_scheme.archived", N_("Legal basis of aid not offered any more")
     SCHEME_RESTORED = "aid_scheme.restored", N_("Legal basis of aid offered again")
-    SCHEME_EDITED = "aid_scheme.edited", N_("Ceiling of aid edited")
+    SCHEME_EDITED = "aid_scheme.edited", N_("Legal basis of aid edited")

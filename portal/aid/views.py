@@ -36,6 +36,7 @@ from portal.aid.wording import translated_text
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence, list_names
 from portal.models import AidEntry, AidNotice, AidScheme, ControlLink, Organisation, Participation
+from portal.platform import audit
 from portal.platform.cluster import today
 from portal.platform.exchange_rates import EURO, KRONER
 from portal.platform.language import translate_sentence
@@ -389,7 +390,8 @@ def add_scheme(form: NewSchemeForm) -> ResponseReturnValue:
 def edit_scheme(scheme: AidScheme, form: EditSchemeForm) -> ResponseReturnValue:
     """Change what the law says of a kind of aid."""
     if not form.accepted:
-        return form.page("aid/scheme.html", scheme=scheme)
+        history = audit.timeline(scheme, request.args.get("mark"), internal=True, most=10)
+        return form.page("aid/scheme.html", scheme=scheme, history=history)
     version, actor = form.edited_version.data, current_actor()
     schemes.edit(scheme, form.data, version=version, actor=actor, now=request_time())
     flash(_("Saved."))

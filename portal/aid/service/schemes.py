@@ -11,14 +11,14 @@ from sqlalchemy import select, update
 from portal.aid.audit_actions import AidAction
 from portal.aid.wording import translated_text
 from portal.core.slugs import distinct, slug
-from portal.core.wording import N_
+from portal.core.wording import N_, Bilingual, Money, Sentence
 from portal.extensions import db
 from portal.models import PORTAL, Actor, AidScheme, Cluster, CompanyRecord, Organisation, ResultRow
 from portal.platform import audit, cluster
 from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.exchange_rates import EURO, KRONER, store_rate
-from portal.platform.language import localized_text, translate
+from portal.platform.language import in_both, localized_text, translate
 from portal.platform.versions import require_version
 
 FIELDS = ("name_en", "name_nb", "basis_en", "basis_nb", "ceiling", "years", "register_days")
@@ -41,6 +41,7 @@ FIRST: Mapping[str, Mapping[str, Any]] = {
         "ceiling": 220_000_00,
     },
 }
+FORMER_LIMITS = N_("Before: ceiling %(ceiling)s, years %(years)s, days to register %(days)s.")
 HEADINGS = (
     N_("Organisation number"), N_("Organisation"), N_("Who gave it"), N_("Granted on"), N_("Euro"),
     N_("Kroner"), N_("Instrument"), N_("Legal basis"), N_("For what"), N_("Register by"),
@@ -78,12 +79,20 @@ def edit(
 ) -> None:
     """Change what the law says; what was granted before stays as it was."""
     db.session.refresh(scheme, with_for_update=True)
-    require_version(scheme, version, theirs={name: getattr(scheme, name) for name in FIELDS})
+    former = {name: getattr(scheme, name) for name in FIELDS}
+    require_version(scheme, version, theirs=former)
     # Notices and lines for the register of earlier grants go on quoting these.
-    about = About(details={"former": {name: getattr(scheme, name) for name in FIELDS}})
+    about = About(details={"former": former, **audit.in_both("part", describe_limits(scheme))})
     for name in FIELDS:
         setattr(scheme, name, words[name])
     audit.record(AidAction.SCHEME_EDITED, scheme, actor=actor, now=now, about=about)
+
+
+def describe_limits(scheme: AidScheme) -> Bilingual:
+    """Say for the timeline which limits held before a change."""
+    ceiling = Money(scheme.ceiling, EURO)
+    limits = {"ceiling": ceiling, "years": scheme.years, "days": scheme.register_days}
+    return in_both(Sentence(FORMER_LIMITS, limits))
 
 
 def stop_offering(scheme: AidScheme, *, actor: Actor, now: datetime) -> None:

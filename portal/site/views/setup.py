@@ -6,7 +6,7 @@ from flask_babel import gettext as _
 
 from portal.core.errors import Refused
 from portal.models import Cluster
-from portal.platform import cluster
+from portal.platform import audit, cluster
 from portal.platform.auth.sessions import open_session, store_in_browser
 from portal.site import policy, queries, service
 from portal.site.forms import ClusterForm, SetUpForm
@@ -45,7 +45,8 @@ def show_empty(_error: NotSetUp) -> ResponseReturnValue:
 def edit_cluster(subject: Cluster, form: ClusterForm) -> ResponseReturnValue:
     """Change what the cluster says of itself."""
     if not form.accepted:
-        return form.page("site/edit_cluster.html", subject=subject)
+        history = audit.timeline(subject, request.args.get("mark"), internal=True, most=10)
+        return form.page("site/edit_cluster.html", subject=subject, history=history)
     service.change_cluster(
         subject,
         form.details(),

@@ -204,3 +204,12 @@ def test_a_line_of_what_a_place_brings_is_not_dropped_for_want_of_a_number(
         "programmes.write_package", {"lines-0-worth": "9"}, id=cohort.id, expect=422
     )
     assert "Write how many." in page.select_one("#lines-0-quantity-error").text
+
+
+def test_a_legal_basis_tells_who_changed_it_and_what_held_before(browser, make, staff):
+    scheme = make.AidScheme(ceiling=300_000_00, years=3, register_days=20)
+    browser.sign_in(staff)
+    browser.fill("aid.edit_scheme", {"ceiling": "900 000"}, id=scheme.id)
+    line = browser.get("aid.edit_scheme", id=scheme.id).select_one("#timeline li").text
+    assert "ceiling EUR 300,000, years 3, days to register 20." in " ".join(line.split())
+    assert staff.name in line

@@ -117,3 +117,11 @@ def test_an_outdated_count_leads_to_the_form_for_a_new_one(browser, counted):
     link = browser.get("members.clearing", id=counted.id).select_one("main .banner a")
     address, anchor = link["href"].split("#")
     assert "Count it" in browser.open("GET", address).find(id=anchor).text
+
+
+def test_the_page_of_the_cluster_tells_who_set_which_periods(browser, make):
+    browser.sign_in(make.staff("administrator", name="Ingrid Vik", factor_since=clock.now()))
+    browser.fill(PERIODS, {"note_years": "3"})
+    line = browser.get("site.edit_cluster").select_one("#timeline li").text
+    assert "Notes for 3 years, figures for 10 years." in line
+    assert "Ingrid Vik" in line

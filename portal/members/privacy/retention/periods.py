@@ -3,12 +3,16 @@
 from datetime import datetime
 
 from portal.core.errors import NotAllowed
+from portal.core.wording import N_, Sentence
 from portal.members.privacy import policy
 from portal.members.privacy.audit_actions import PrivacyAction
 from portal.models import Actor, Cluster
 from portal.platform import audit, cluster
 from portal.platform.audit import About
+from portal.platform.language import in_both
 from portal.platform.versions import require_version
+
+PERIODS = N_("Notes for %(note_years)s years, figures for %(figure_years)s years.")
 
 
 def change_periods(
@@ -22,6 +26,8 @@ def change_periods(
     before = {"note_years": row.note_years, "figure_years": row.figure_years}
     require_version(row, version, theirs=before)
     row.note_years, row.figure_years = notes, figures
-    about = About(details={"note_years": notes, "figure_years": figures}, internal=True)
+    years = {"note_years": notes, "figure_years": figures}
+    in_words = audit.in_both("part", in_both(Sentence(PERIODS, years)))
+    about = About(details=years | in_words, internal=True)
     audit.record(PrivacyAction.PERIODS_CHANGED, row, actor=actor, now=now, about=about)
     cluster.forget()
