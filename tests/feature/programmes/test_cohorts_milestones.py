@@ -439,3 +439,14 @@ def test_what_is_overdue_at_the_end_of_a_cohort_is_missed_without_the_worker(
     browser.sign_in(make.staff("programmes"))
     browser.fill("programmes.reopen_cohort", {"reason": "Too early."}, id=place.cohort_id)
     assert (milestone.state is M.MISSED, in_its_week.state) == (ends_as is M.MISSED, M.PLANNED)
+
+
+@pytest.mark.parametrize("state", ["active", "paused"])
+def test_staff_read_that_what_is_overdue_ends_as_missed(browser, milestone, place, manager, state):
+    milestone.due_on, place.state = days(-10).date(), state
+    browser.sign_in(manager)
+    for page in (
+        browser.get("programmes.end_cohort", id=place.cohort_id, move="complete"),
+        browser.get("programmes.finish_participation", id=place.id),
+    ):
+        assert ("count as missed" in page.text) is (state == "active")
