@@ -68,7 +68,7 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
     if places:
         yield Line(
             title=Sentence(N_("Enter what places were worth: %(number)s"), {"number": places}),
-            why=Sentence(N_("Companies signed for them, and their aid is not entered.")),
+            why=Sentence(N_("Companies got these places, and their aid is not entered.")),
             endpoint="aid.index",
             values={"_anchor": "worth"},
         )  # fmt: skip

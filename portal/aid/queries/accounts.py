@@ -43,6 +43,7 @@ from portal.models import (
     OfferState,
     Organisation,
     Participation,
+    ParticipationState,
     ResultRow,
     StaffRole,
 )
@@ -234,13 +235,16 @@ def places_without_worth(*, today: date) -> Select[UUID]:
     """Select the places that companies signed for and of which nobody entered what they are worth.
 
     Whoever came by an offer signed that; whoever was taken in has an agreement of its own.
+    Whoever stayed to the end without signing it had the place all the same.
     A cohort is left out once its aid counts on no legal basis.
     """
     recent = select(Cohort.id).where(Cohort.ends_on >= years_before(today, aid_years()))
     by_offer = and_(Participation.application_id.is_not(None), Participation.agreement_id.is_(None))
     signed = or_(by_offer, Participation.signed_at.is_not(None))
+    to_the_end = ParticipationState.GRADUATED, ParticipationState.FINISHED
+    stayed = and_(Participation.agreement_id.is_not(None), Participation.state.in_(to_the_end))
     query = select(Participation.id).where(Participation.cohort_id.in_(recent))
-    return query.where(signed, has_no_aid())
+    return query.where(signed | stayed, has_no_aid())
 
 
 def places_to_value(*, today: date) -> Sequence[ResultRow]:

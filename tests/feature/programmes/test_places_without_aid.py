@@ -105,3 +105,20 @@ def test_the_end_of_a_cohort_names_who_has_not_signed(browser, make, team, cohor
     browser.sign_in(team)
     page = browser.get("programmes.end_cohort", id=cohort.id, move="complete")
     assert place.organisation.display_name in page.select_one("form .banner").text
+
+
+@pytest.mark.parametrize("ending", ["graduates", "finishes"])
+def test_the_worth_is_asked_of_a_place_kept_to_its_end_unsigned(
+    browser, make, team, cohort, company, ending
+):
+    agreement = make.Agreement(cohort_id=cohort.id, support=[DESK | {"price": 0}])
+    place = make.Participation(
+        cohort=cohort, organisation=company, state="active", agreement=agreement
+    )
+    assert not places_to_value(browser, team)
+    answers = {"reason": "It is over.", f"company_{place.id.hex}": ending}
+    browser.fill("programmes.end_cohort", answers, id=cohort.id, move="complete")
+    assert places_to_value(browser, team)
+    worth = {"purpose": "A desk", "currency": "EUR", "amount": "1200"}
+    browser.fill("aid.enter_earlier", worth, slug=company.slug, place=place.id)
+    assert not places_to_value(browser, team)
