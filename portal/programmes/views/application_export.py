@@ -88,7 +88,9 @@ def codebook(questions: Sequence[Question]) -> Iterator[Sequence[object]]:
     ]  # fmt: skip
     for versions in by_key(questions).values():
         newest = next(iter(versions.values()))
-        details = (newest.label_en, newest.label_nb, _(newest.kind.label), newest.unit)
+        units = dict.fromkeys(each.unit or "–" for each in versions.values())
+        unit = "; ".join(units) if len(units) > 1 else newest.unit
+        details = (newest.label_en, newest.label_nb, _(newest.kind.label), unit)
         yield [newest.key, *details, "; ".join(map(choice, newest.options))]
 
 

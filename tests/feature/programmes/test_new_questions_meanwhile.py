@@ -7,7 +7,7 @@ from portal.models import ApplicationRevision, ApplicationState, Question
 from tests.factories.programmes import CHOICES
 from tests.support.browser import data_to_submit
 from tests.support.drafts import saved_answers
-from tests.support.spreadsheets import read_csv
+from tests.support.spreadsheets import read_csv, read_xlsx
 
 KARI = {"name": "Kari", "role": "CEO"}
 
@@ -143,3 +143,12 @@ def test_a_number_is_downloaded_in_the_unit_that_it_was_asked_in(
     staff.get("programmes.export_applications", id=draft.call_id, kind="csv")
     [row] = read_csv(staff.response.data)
     assert row[f"What about number? ({unit})"] == cell
+
+
+def test_the_sheet_of_questions_lists_every_unit(session, draft, staff, publish):
+    newest(session, "number").unit = "months"
+    session.commit()
+    publish("number", {"unit": "years"})
+    staff.get("programmes.export_applications", id=draft.call_id, kind="xlsx")
+    units = {row["Key"]: row["Unit"] for row in read_xlsx(staff.response.data)["Questions"]}
+    assert units["number"] == "years; months"
