@@ -30,7 +30,7 @@ CAUSES = {
     Need.FIGURES: (
         N_("%(company)s owes figures"),
         N_("%(number)s companies owe figures"),
-        N_("“%(cohort)s”. Ask for them when you talk."),
+        N_("“%(cohort)s”. Call them, and enter the figures or send the letter again."),
     ),
     Need.SILENT: (
         N_("Nothing is heard from %(company)s"),

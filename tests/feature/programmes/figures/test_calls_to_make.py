@@ -1,0 +1,33 @@
+"""Whoever runs a cohort calls a company in it that answers no letter about figures."""
+
+
+def test_the_desk_asks_for_a_call_until_the_figures_are_entered(
+    browser, later, run_jobs, figure_request, place, founder, team
+):
+    founder.phone = "+4790012345"
+    later(2026, 3, 31)
+    run_jobs()
+    browser.sign_in(team)
+    assert "Call them, and enter" in browser.get("site.desk").text
+    owing = browser.get("programmes.cohort", id=place.cohort_id, need="figures")
+    assert owing.select(f"a[href$='{place.id}']")
+    page = browser.get("programmes.participation", id=place.id)
+    assert page.select("a[href='tel:+4790012345']")
+    assert page.select(f"a[href$='{figure_request.id}']")
+    browser.fill("members.note_talk", {"text": "Figures."}, slug=place.organisation.slug)
+    assert "owes figures" in browser.get("site.desk").text
+    answers = {"figure_employees": "3", "source_note": "By phone"}
+    browser.fill("programmes.enter_figures", answers, id=figure_request.id)
+    assert "owes figures" not in browser.get("site.desk").text
+
+
+def test_a_company_that_promises_its_figures_leaves_the_desk_for_two_weeks(
+    browser, later, figure_request, team
+):
+    later(2026, 3, 31)
+    browser.sign_in(team)
+    browser.send("programmes.send_figures_letter", id=figure_request.id)
+    assert "owes figures" not in browser.get("site.desk").text
+    later(2026, 4, 15)
+    browser.sign_in(team)
+    assert "owes figures" in browser.get("site.desk").text
