@@ -12,7 +12,6 @@ from sqlalchemy import (
     case,
     cast,
     exists,
-    extract,
     func,
     select,
 )
@@ -26,6 +25,7 @@ from portal.governance.desk_query import DeskLineKind, DeskQuery, DeskRow, colum
 from portal.governance.meetings import policy
 from portal.governance.meetings.queries.approval import IS_DISPUTED
 from portal.governance.meetings.queries.calendars import is_called
+from portal.governance.meetings.queries.meetings import ends_after
 from portal.governance.meetings.rules import SILENCE
 from portal.models import (
     Actor,
@@ -224,13 +224,12 @@ def meetings_under_way(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """
     if not actor.seats:
         return None
-    ends = extract("epoch", BodyMeeting.starts_at) + BodyMeeting.minutes * 60
     return select(*columns(**OF_MEETING)).where(
         is_called(actor, now=now),
         BodyMeeting.body_id.not_in(led_by(actor)),
         BodyMeeting.state.in_((BodyMeetingState.CALLED, BodyMeetingState.HELD)),
         BodyMeeting.starts_at.between(now - LONGEST, now),
-        ends > now.timestamp(),
+        ends_after(now),
     )
 
 

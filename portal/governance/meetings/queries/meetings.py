@@ -7,7 +7,18 @@ from datetime import datetime, time, timedelta
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import ColumnElement, ScalarSelect, Select, and_, false, func, or_, select, true
+from sqlalchemy import (
+    ColumnElement,
+    ScalarSelect,
+    Select,
+    and_,
+    extract,
+    false,
+    func,
+    or_,
+    select,
+    true,
+)
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
@@ -135,11 +146,16 @@ def meetings(of: Body, mark: str | None, *, actor: Actor) -> PageOfRows:
                 LATEST_FIRST, mark)  # fmt: skip
 
 
+def ends_after(moment: datetime) -> ColumnElement[bool]:
+    """Return the condition for a meeting that is not over at a moment."""
+    return extract("epoch", BodyMeeting.starts_at) + BodyMeeting.minutes * 60 > moment.timestamp()
+
+
 def next_meeting(of: Body, *, actor: Actor, now: datetime) -> BodyMeeting | None:
-    """Return the meeting of a body that comes next, or that began within a day."""
+    """Return the meeting of a body that comes next, is under way, or began within a day."""
     ahead = BodyMeeting.visible_to(actor).where(
         BodyMeeting.body_id == of.id,
-        BodyMeeting.starts_at > now - timedelta(days=1),
+        or_(BodyMeeting.starts_at > now - timedelta(days=1), ends_after(now)),
         BodyMeeting.state.in_(NOT_HELD_YET),
     )
     return db.session.scalar(ahead.order_by(BodyMeeting.starts_at, BodyMeeting.id).limit(1))
