@@ -7,6 +7,7 @@ from typing import Protocol
 from uuid import UUID
 
 from portal.core.wording import N_, Sentence
+from portal.governance.bodies.rules import DAY, first_moment
 from portal.models import (
     AgendaItem,
     AgendaPurpose,
@@ -51,6 +52,13 @@ def is_late(meeting: BodyMeeting, *, now: datetime, starts_at: datetime | None =
         language.day_of(moment, language.zone()) for moment in (now, starts_at or meeting.starts_at)
     )
     return meets_on - called_on < timedelta(days=meeting.body.notice_days)
+
+
+def midnight_after(meeting: BodyMeeting) -> datetime:
+    """Return when the last day of a meeting is over."""
+    zone = language.zone()
+    last_day = language.day_of(meeting.ends_at - timedelta.resolution, zone)
+    return first_moment(last_day + DAY, zone=zone)
 
 
 def is_joined_now(meeting: BodyMeeting, *, now: datetime) -> bool:

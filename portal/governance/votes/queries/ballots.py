@@ -11,6 +11,7 @@ from portal.core.errors import present
 from portal.extensions import db
 from portal.governance.bodies.queries.seats import not_over
 from portal.governance.bodies.rules import first_moment
+from portal.governance.meetings.rules import midnight_after
 from portal.governance.votes.audit_actions import BallotAction
 from portal.models import (
     Actor,
@@ -51,13 +52,13 @@ def latest_ballots(*, actor: Actor) -> Sequence[Ballot]:
 
 
 def secret_ballots(meeting: BodyMeeting, *, actor: Actor) -> Sequence[Ballot]:
-    """Return the secret votes that are open at some time on the day of a meeting."""
+    """Return the secret votes that are open at some time on the days of a meeting."""
     begins = first_moment(day_of(meeting.starts_at, zone()), zone=zone())
     rows = Ballot.visible_to(actor).where(
         Ballot.body_id == meeting.body_id,
         Ballot.secret,
         Ballot.state != BallotState.CANCELLED,
-        Ballot.opens_at < begins + timedelta(days=1),
+        Ballot.opens_at < midnight_after(meeting),
         Ballot.closes_at > begins,
     )
     in_order = rows.order_by(Ballot.opens_at, Ballot.id).limit(MOST_IN_MEETING)

@@ -2,6 +2,7 @@
 
 import pytest
 
+from portal.models import BodyKind
 from tests.feature.governance.meetings.test_corrected_seats import march
 
 pytestmark = pytest.mark.both_databases
@@ -19,3 +20,12 @@ def test_it_is_the_next_one_until_it_ends(browser, seminar, per, at, hour, is_ne
     at(march(6, hour))
     browser.sign_in(per)
     assert ("Seminar" in browser.get("governance.body", slug="styret").main.text) is is_next
+
+
+@pytest.mark.parametrize(("hours", "is_listed"), [(31, True), (15, False)], ids=["on", "midnight"])
+def test_a_secret_vote_of_the_second_day_belongs_to_it(browser, make, seminar, hours, is_listed):
+    seminar.body.kind, seminar.minutes = BodyKind.ASSEMBLY, hours * 60
+    make.ballot(body=seminar.body, secret=True, opens_at=march(6, 9), closes_at=march(6, 10))
+    browser.sign_in(make.staff("membership"))
+    page = browser.get("governance.meeting", id=seminar.id)
+    assert ("New statutes" in page.main.text) is is_listed
