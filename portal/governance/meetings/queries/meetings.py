@@ -25,7 +25,7 @@ from portal.core.errors import present
 from portal.extensions import db
 from portal.governance.bodies.queries.seats import open_seats
 from portal.governance.meetings.audit_actions import MeetingAction
-from portal.governance.meetings.rules import NOT_HELD_YET, WERE_HELD
+from portal.governance.meetings.rules import NOT_HELD_YET, WERE_HELD, midnight_after
 from portal.models import (
     Actor,
     AgendaItem,
@@ -298,10 +298,11 @@ class SeatAttendance:
 def counts_at(of: BodyMeeting, *, that_day: bool, now: datetime) -> ColumnElement[bool]:
     """Return the condition for a seat that counts at a meeting.
 
-    One that began later on its day does if its holder came; all of `that_day` can be noted.
+    One that began later on its days does if its holder came; all of `that_day` can be noted.
     """
     zone = language.zone()
     evening = datetime.combine(language.day_of(of.starts_at, zone), time.max, ZoneInfo(zone))
+    evenings = sorted({evening, midnight_after(of) - timedelta.resolution})
     came = true() if that_day else MeetingAttendance.presence == Presence.PRESENT
     # A role in an organisation begins on the day it is entered, so perhaps after such a meeting.
     joined_by = now if of.called_elsewhere else None
@@ -312,7 +313,7 @@ def counts_at(of: BodyMeeting, *, that_day: bool, now: datetime) -> ColumnElemen
     return or_(
         and_(*seat_counts(now=min(now, of.starts_at), joined_by=joined_by)),
         and_(exempt, *seat_is_held(now=min(now, of.starts_at), joined_by=joined_by)),
-        and_(came, *seat_counts(now=min(now, evening), joined_by=joined_by)),
+        *(and_(came, *seat_counts(now=min(now, each), joined_by=joined_by)) for each in evenings),
     )
 
 

@@ -3,9 +3,10 @@
 from datetime import datetime
 
 from portal.extensions import db
-from portal.governance.bodies.rules import DAY, first_moment
+from portal.governance.bodies.rules import first_moment
 from portal.governance.meetings.queries.meetings import places
 from portal.governance.meetings.queries.minutes import attendances
+from portal.governance.meetings.rules import midnight_after
 from portal.models import BodyMeeting, BodySeat
 from portal.platform import language
 
@@ -25,8 +26,8 @@ def align_attendance(meeting: BodyMeeting, *, now: datetime) -> None:
 
 
 def touches_day(seat: BodySeat, meeting: BodyMeeting) -> bool:
-    """Tell whether a seat lasted to the day of a meeting, which may have elected its successor."""
+    """Tell whether a seat lasted to a day of a meeting, which may have elected its successor."""
     zone = language.zone()
     morning = first_moment(language.day_of(meeting.starts_at, zone), zone=zone)
     lasted = seat.ends_at is None or (seat.ends_at >= morning and seat.ends_at > seat.starts_at)
-    return lasted and seat.starts_at < morning + DAY
+    return lasted and seat.starts_at < midnight_after(meeting)

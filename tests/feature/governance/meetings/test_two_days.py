@@ -3,7 +3,12 @@
 import pytest
 
 from portal.models import BodyKind
-from tests.feature.governance.meetings.test_corrected_seats import march
+from tests.feature.governance.meetings.test_corrected_seats import (
+    march,
+    note_all,
+    present,
+    sent_minutes,
+)
 
 pytestmark = pytest.mark.both_databases
 
@@ -29,3 +34,15 @@ def test_a_secret_vote_of_the_second_day_belongs_to_it(browser, make, seminar, h
     browser.sign_in(make.staff("membership"))
     page = browser.get("governance.meeting", id=seminar.id)
     assert ("New statutes" in page.main.text) is is_listed
+
+
+def test_whose_seat_begins_on_the_second_day_can_have_come(browser, make, seminar, per, elect, at):
+    make.AgendaItem(meeting=seminar, minutes_text="Talked.")
+    elect("Eva Moe", ends_at=march(5, 23))
+    elect("Liv Aas", starts_at=march(5, 23))
+    elect("Ola Berg", starts_at=march(6, 23))
+    at(march(8))
+    browser.sign_in(make.staff("membership"))
+    note_all(browser, seminar)
+    assert present(browser, seminar) == "2 of 2"
+    assert "Was there Eva Moe, Liv Aas, Per Dahl Have" in sent_minutes(browser, seminar)
