@@ -12,6 +12,7 @@ from sqlalchemy import (
     case,
     cast,
     exists,
+    extract,
     func,
     select,
 )
@@ -30,6 +31,7 @@ from portal.governance.meetings.rules import SILENCE
 from portal.models import (
     Actor,
     AgendaItem,
+    Body,
     BodyKind,
     BodyMeeting,
     BodyMeetingState,
@@ -54,7 +56,7 @@ from portal.models.governance.meetings import stepped_out_of
 from portal.platform import language
 from portal.web.panels import Line
 
-#: How far ahead a desk looks for meetings.
+#: How far ahead a desk looks for meetings, unless their body gives longer notice.
 COMING = timedelta(days=21)
 #: No meeting is longer.
 LONGEST = timedelta(days=2)
@@ -188,8 +190,15 @@ def meetings_to_come(*, actor: Actor, now: datetime) -> DeskQuery | None:
     return select(*columns(number=answered, **OF_MEETING)).where(
         is_called(actor, now=now),
         BodyMeeting.state == BodyMeetingState.CALLED,
-        BodyMeeting.starts_at.between(now, now + COMING),
+        BodyMeeting.starts_at >= now,
+        (BodyMeeting.starts_at <= now + COMING) | is_within_notice(now=now),
     )
+
+
+def is_within_notice(*, now: datetime) -> ColumnElement[bool]:
+    """Return the condition that no more whole days are left than the notice of a meeting's body."""
+    seconds_left = extract("epoch", BodyMeeting.starts_at) - now.timestamp()
+    return BodyMeeting.body.has(seconds_left < (Body.notice_days + 1) * DAY.total_seconds())
 
 
 def has_answered(actor: Actor) -> ColumnElement[bool]:

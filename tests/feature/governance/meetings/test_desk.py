@@ -49,3 +49,17 @@ def test_answers_are_counted_by_a_leader_who_has_not_stepped_out_or_else_by_the_
     session.add(out)
     assert line not in another_browser.get("site.desk").text
     assert line in office.get("site.desk").text
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(
+    ("notice", "ahead", "is_shown"),
+    [(28, 28.5, True), (28, 30, False), (7, 20, True), (7, 22, False)],
+)
+def test_a_called_meeting_is_on_the_desk_for_all_its_notice(
+    browser, make, board, per, notice, ahead, is_shown
+):
+    board.notice_days = notice
+    make.BodyMeeting(body=board, title="Seminar", starts_at=days(ahead))
+    browser.sign_in(per)
+    assert ("Meeting: Seminar" in browser.get("site.desk").text) is is_shown
