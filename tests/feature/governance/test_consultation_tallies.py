@@ -123,3 +123,15 @@ def test_one_that_is_opened_by_moving_a_day_is_answered_without_the_worker(
     assert "0 of 1 have" in browser.get("governance.consultation", id=consultation.id).text
     browser.sign_in(member)
     assert "Answer for" in browser.get("governance.consultation", id=consultation.id).text
+
+
+def test_one_that_has_opened_says_that_nobody_is_asked_yet(office, another_browser, make):
+    another_browser.sign_in(make.colleague(make.voting_member()))
+    id = make.Consultation(opens_on=today(), text_en="Why?").id
+    waits, advice = "Nobody has been asked yet.", "edit the consultation and save it"
+    text = another_browser.get("governance.consultation", id=id).text
+    assert (waits in text, advice in text) == (True, False)
+    assert advice in office.get("governance.consultation", id=id).text
+    office.fill("governance.edit_consultation", id=id)
+    assert waits not in office.get("governance.consultation", id=id).text
+    assert "Answer for" in another_browser.get("governance.consultation", id=id).text

@@ -215,6 +215,12 @@ def turnout(consultation: Consultation) -> Turnout:
     return Turnout(asked=consultation.asked_count, answered=consultation.answered_count)
 
 
+def is_anybody_asked(consultation: Consultation) -> bool:
+    """Tell whether somebody has been given a response to fill in."""
+    asked = exists().where(ConsultationResponse.consultation_id == consultation.id)
+    return bool(db.session.scalar(select(asked)))
+
+
 def count_turnout(consultation: Consultation) -> Turnout:
     """Count who was invited to a consultation, and who answered."""
     query = select(

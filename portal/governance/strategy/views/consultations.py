@@ -61,13 +61,13 @@ def consultation(consultation: Consultation) -> ResponseReturnValue:
     will_write = "publish" in moves and consultation.asks_members
     return render_template(
         "governance/consultations/consultation.html",
-        consultation=consultation, phase=phase, over=over,
+        consultation=consultation, phase=phase, over=over, writes=writes, moves=moves,
         fingerprint=rules.fingerprint(consultation),
         own=queries.own_responses([consultation], actor=actor)[consultation.id] if actor else (),
         turnout=queries.turnout(consultation) if over or writes else None,
         charts=charts(consultation, queries.tallies(consultation)) if over else (),
         strategies=queries.strategies_from(consultation, actor=actor) if over else (),
-        writes=writes, moves=moves,
+        unasked=phase is ConsultationPhase.OPEN and not queries.is_anybody_asked(consultation),
         uninvited=will_write and any_uninvited(now=request_time()),
         waits=answers and queries.unanswered_thought(consultation),
         obstacle="publish" in moves and rules.is_incomplete(consultation, now=request_time()),
