@@ -8,7 +8,7 @@ from uuid import UUID
 
 from portal.models import Question, QuestionKind
 from portal.programmes.rules.answers import submission_error
-from portal.programmes.rules.questions import has_same_label
+from portal.programmes.rules.questions import has_same_label, is_respelled
 
 SELF_EXPLAINING = (QuestionKind.LONG, QuestionKind.FILE, QuestionKind.ROWS)
 
@@ -90,7 +90,7 @@ def fits(question: Question, old: Question, value: object) -> bool:
     before, now = ({o["code"]: o for o in each.options} for each in (old, question))
     return all(
         code not in now
-        or any(is_same_text(now[code][name], before[code][name]) for name in ("en", "nb"))
+        or any(is_respelled(before[code][name], now[code][name]) for name in ("en", "nb"))
         for code in chosen
         if code in before
     )

@@ -8,6 +8,7 @@ from sqlalchemy import select
 
 from portal.models import Answer, FormVersion, Question, QuestionKind, StoredFile
 from portal.platform import files, jobs
+from portal.programmes.rules.questions import options_with_codes
 
 SENT = datetime(2026, 3, 14, 12, tzinfo=UTC)
 MARK = "From your application of 14 March 2026"
@@ -214,3 +215,22 @@ def test_whoever_sends_sees_what_is_from_an_earlier_application(browser, call, f
     assert MARK in browser.get("programmes.send", id=id).text
     browser.fill("programmes.section", id=id, position=1)
     assert MARK not in browser.get("programmes.send", id=id).text
+
+
+@pytest.mark.parametrize(
+    ("options", "filled"),
+    [
+        (["< 10 ansatte", "Flere"], True),
+        (["< 10  Ansatte", "Flere"], True),
+        (["1–4 ansatte", "5–9 ansatte", "10+ ansatte"], False),
+    ],
+)
+def test_options_in_one_language_are_compared_by_their_words(
+    browser, session, make, call, company, founder, options, filled
+):
+    before = options_with_codes([], ["< 10 ansatte", "Flere"])
+    other = make.Call(closed=True)
+    sent(make, company, founder, other, SENT, single=before[0]["code"])
+    question(session, other, "single").options = before
+    question(session, call, "single").options = options_with_codes([], options)
+    assert ("single" in drafted(session, begin(browser, call, founder))) is filled
