@@ -99,3 +99,16 @@ def test_a_draft_says_that_it_would_make_the_strategy_public_again(
     adopt(browser, make, draft)
     assert draft.audience == begun_for
     assert warned == {begun_for == "everybody"}
+
+
+@pytest.mark.parametrize("is_dissolved", [True, False])
+def test_a_dissolved_body_drives_nothing_in_the_next_version(
+    browser, session, make, action, is_dissolved
+):
+    dissolved_on = days(-1).date() if is_dissolved else None
+    action.body = body = make.Body(name_en="Export group", dissolved_on=dissolved_on)
+    browser.fill("governance.begin_strategy", {"title_en": "Next"})
+    draft = session.scalars(select(Strategy).filter_by(state="draft")).one()
+    page = browser.get("governance.strategy_version", id=draft.id)
+    assert ("Export group" not in page.text) is is_dissolved
+    assert action.body_id == body.id

@@ -143,10 +143,12 @@ def copy_aim(aim: StrategyAim, years: range) -> StrategyAim:
 
 
 def copy_action(action: StrategyAction, years: range) -> StrategyAction:
-    """Return an action for the next version. A day that is not in its years is left out."""
+    """Return an action for the next version, without a day of other years or a dissolved body."""
     terms = {name: getattr(action, name) for name in ActionTerms.__dataclass_fields__}
     if action.due_on and action.due_on.year not in years:
         terms["due_on"] = None
+    if action.body and action.body.dissolved_on:
+        terms["body_id"] = None
     return StrategyAction(**terms, first_id=action.history_id)
 
 
