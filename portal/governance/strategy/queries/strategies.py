@@ -253,8 +253,8 @@ def thoughts_in(action: StrategyAction, *, actor: Actor | None) -> Sequence[Cons
 def resolutions(of: Strategy, *, actor: Actor) -> Sequence[Resolution]:
     """Return the resolutions that can have adopted a version.
 
-    A board or the members adopted them, and no other version with them. One from before the draft
-    was begun counts if it is recent, and no other version was adopted after it.
+    A board or the members adopted them, and no other version with them or after them. One from
+    before the draft was begun counts if it is recent.
     """
     begun = language.day_of(of.created_at, language.zone())
     adopted_later = exists().where(
@@ -270,7 +270,7 @@ def resolutions(of: Strategy, *, actor: Actor) -> Sequence[Resolution]:
         ~Resolution.is_replaced(),
         Resolution.body_id.in_(deciding),
         Resolution.decided_on >= begun - TYPED_IN_WITHIN,
-        (Resolution.decided_on >= begun) | ~adopted_later,
+        ~adopted_later,
         Resolution.id.not_in(used),
     )
     latest = query.order_by(Resolution.decided_on.desc(), Resolution.id.desc()).limit(MOST)
