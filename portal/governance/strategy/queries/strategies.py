@@ -77,7 +77,8 @@ def version_of_year(year: int) -> Strategy | None:
     query = select(Strategy).where(
         Strategy.state.in_(ONCE_IN_FORCE), Strategy.first_year <= year, Strategy.last_year >= year
     )
-    return db.session.scalar(query.order_by(Strategy.number.desc()).limit(1))
+    last_adopted = Resolution.decided_on.desc(), Strategy.number.desc()
+    return db.session.scalar(query.join(Strategy.resolution).order_by(*last_adopted).limit(1))
 
 
 def has_review(strategy: Strategy) -> bool:
