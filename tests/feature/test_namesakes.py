@@ -109,3 +109,27 @@ def test_a_merge_of_two_unconfirmed_namesakes_says_how_to_choose(browser, make):
     answers = {"called": "Alfa AS", "reason": "Twice."}
     page = browser.fill("members.merge_organisation", answers, slug="alfa", expect=422)
     assert "Several organisations are called “Alfa AS”." in page.text
+
+
+def texts(page, selector):
+    return sorted(each.get_text().strip() for each in page.select(selector))
+
+
+def test_mentors_of_one_name_show_their_addresses(browser, make):
+    for name, hours in (("Kari Hansen", 9), ("Ola", 8), ("Per", 7), ("Kari Hansen", 1)):
+        person = make.Person(name=name, email=f"{hours}@alfa.example")
+        make.Mentor(person=person, hours_a_month=hours)
+    page = browser.get("mentors.match", id=make.Participation().id)
+    proposed = [each.partition(":")[0] for each in texts(page, "label[for^=mentor_id-]")]
+    assert proposed == ["Kari Hansen, 9@alfa.example", "Ola", "Per"]
+    assert "Kari Hansen, 1@alfa.example" in texts(page, "#other_id option")
+
+
+def test_reviewers_of_one_name_show_their_addresses(browser, make):
+    stage = make.CallStage()
+    application = make.Application(call=stage.call, stage=stage, reviewed=True)
+    for email in ("kari@alfa.example", "kari@beta.example"):
+        make.Reviewer(stage=stage, person=make.Person(name="Kari Hansen", email=email))
+    page = browser.get("programmes.application_reviews", id=application.id)
+    offered = texts(page, "#reviewer_id option")[1:]
+    assert offered == ["Kari Hansen, kari@alfa.example", "Kari Hansen, kari@beta.example"]

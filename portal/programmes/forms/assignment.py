@@ -9,7 +9,7 @@ from wtforms.validators import InputRequired, NumberRange, Optional
 
 from portal.models import Application
 from portal.programmes.queries import reviews as queries
-from portal.web.forms.choices import as_optional_id
+from portal.web.forms.choices import as_optional_id, distinct_names
 from portal.web.forms.fields import MaxLength, Prose, WholeField
 from portal.web.forms.form import BlankForm, Form, SeenFingerprint
 
@@ -32,9 +32,9 @@ class GiveForm(BlankForm):
     def about(cls, *subjects: Application, **_kwargs: object) -> Self:
         """Offer those who read in the stage that the application has reached."""
         form, application = cls(), subjects[0]
-        reviewers = [
-            SelectChoice(row.id, row.person.name) for row in queries.free_reviewers(application)
-        ]
+        free = queries.free_reviewers(application)
+        names = distinct_names([(row.id, row.person.name, row.person.email) for row in free])
+        reviewers = [SelectChoice(id, name) for id, name in names.items()]
         form.reviewer_id.choices = [SelectChoice("", _("Choose a reviewer")), *reviewers]
         return form
 

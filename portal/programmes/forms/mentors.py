@@ -20,7 +20,7 @@ from portal.programmes.queries.reviews import trades
 from portal.programmes.rules.mentors import Candidate, propose
 from portal.programmes.service.mentorings import Terms
 from portal.programmes.service.mentors import Absence, Profile, profile_values
-from portal.web.forms.choices import as_id
+from portal.web.forms.choices import as_id, distinct_names
 from portal.web.forms.fields import DayField, FormKey, MaxLength, Prose, Trimmed
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.newcomers import InvitationForm
@@ -173,11 +173,14 @@ class MatchForm(TermsFields):
         """Propose three with the reasons, and offer all others by name."""
         form, matches = cls(), candidates(participation, now=request_time())
         proposed = propose(matches)
-        last = participation.cohort.ends_on
+        last = language.day(participation.cohort.ends_on)
+        mentors = [each.mentor for each in matches]
+        names = distinct_names([(each.id, each.person.name, each.person.email) for each in mentors])
         form.mentor_id.choices = [
-            SelectChoice(each.mentor.id, reasons(each, language.day(last))) for each in proposed
+            SelectChoice(each.mentor.id, f"{names[each.mentor.id]}: {reasons(each, last)}")
+            for each in proposed
         ]
-        others = [SelectChoice(str(each.mentor.id), each.mentor.person.name)
+        others = [SelectChoice(str(each.mentor.id), names[each.mentor.id])
                   for each in matches if each not in proposed]  # fmt: skip
         form.other_id.choices = [SelectChoice("", _("Nobody else")), *others]
         return form
@@ -213,7 +216,7 @@ def reasons(candidate: Candidate, last: str) -> str:
         parts.append(gettext("knows their trade (%(trades)s)", trades=", ".join(trade_names)))
     free = ngettext("%(num)s hour free until %(day)s", "%(num)s hours free until %(day)s",
                     candidate.hours, day=last)  # fmt: skip
-    return f"{mentor.person.name}: {'; '.join([*parts, free])}"
+    return "; ".join([*parts, free])
 
 
 class ChangeTermsForm(Edited, TermsFields):

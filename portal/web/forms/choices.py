@@ -1,5 +1,7 @@
 """Choosing a row from a list."""
 
+from collections import Counter
+from collections.abc import Sequence
 from uuid import UUID
 
 from wtforms import SelectField
@@ -14,6 +16,14 @@ def as_id(value: object) -> UUID:
 def as_optional_id(value: object) -> UUID | None:
     """Parse the id of a choice; empty is None. Raises ValueError if it is invalid."""
     return as_id(value) if value else None
+
+
+def distinct_names(rows: Sequence[tuple[UUID, str, str]]) -> dict[UUID, str]:
+    """Return names by id from rows of id, name and detail; namesakes get their detail added."""
+    uses = Counter(name.casefold() for _id, name, _detail in rows)
+    return {
+        id: f"{name}, {detail}" if uses[name.casefold()] > 1 else name for id, name, detail in rows
+    }
 
 
 def keep_choice(field: SelectField, value: object, label: str) -> None:
