@@ -44,6 +44,7 @@ from portal.platform.cluster import aid_years, today
 from portal.platform.exchange_rates import EURO, KRONER, rate_on
 from portal.platform.language import day, localized_text, money, translate_sentence
 from portal.platform.tokens import digest
+from portal.web.forms.choices import distinct_names
 from portal.web.forms.fields import DayField, Label, MaxLength, NewKey, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form, SeenFingerprint
 from portal.web.forms.organisations import OrganisationField
@@ -179,12 +180,14 @@ class ForPlaceForm(AidForm):
     def offer_places(self, places: Sequence[Participation]) -> None:
         """Let one of these places be chosen, or none."""
         self.places = {str(each.id): each for each in places}
-        self.place.choices = [
-            SelectChoice("", _("No")),
-            *(
-                SelectChoice(id, f"{localized_text(each.cohort, 'name')}, {day(each.joined_on)}")
-                for id, each in self.places.items()
-            ),
+        cohorts = [
+            (each.id, localized_text(each, "name"), localized_text(each.programme, "name"))
+            for each in {place.cohort for place in places}
+        ]
+        names = distinct_names(cohorts)
+        self.place.choices = [SelectChoice("", _("No"))] + [
+            SelectChoice(id, f"{names[each.cohort_id]}, {day(each.joined_on)}")
+            for id, each in self.places.items()
         ]
 
     @property

@@ -133,3 +133,13 @@ def test_reviewers_of_one_name_show_their_addresses(browser, make):
     page = browser.get("programmes.application_reviews", id=application.id)
     offered = texts(page, "#reviewer_id option")[1:]
     assert offered == ["Kari Hansen, kari@alfa.example", "Kari Hansen, kari@beta.example"]
+
+
+def test_places_in_cohorts_of_one_name_show_their_programmes(browser, make):
+    company = make.Organisation()
+    make.AidScheme()
+    for name in ("Export", "Incubator"):
+        cohort = make.Cohort(name_en="2026", programme=make.Programme(name_en=name))
+        make.Participation(organisation=company, cohort=cohort)
+    offered = texts(browser.get("aid.enter_earlier", slug=company.slug), "#place option")[:2]
+    assert [each.rpartition(", ")[0] for each in offered] == ["2026, Export", "2026, Incubator"]

@@ -200,7 +200,8 @@ def places_taken_back(organisation: Organisation) -> Sequence[Participation]:
 def places_of(organisation: Organisation, which: ColumnElement[bool]) -> Sequence[Participation]:
     """Return some of the places in cohorts of an organisation and its parts, the oldest first."""
     theirs = Participation.organisation_id.in_(select_with_parts(organisation))
-    query = select(Participation).where(theirs, which).options(joinedload(Participation.cohort))
+    with_programme = joinedload(Participation.cohort).joinedload(Cohort.programme)
+    query = select(Participation).where(theirs, which).options(with_programme)
     return db.session.scalars(query.order_by(Participation.joined_on).limit(50)).all()
 
 
