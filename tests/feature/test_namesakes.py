@@ -143,3 +143,12 @@ def test_places_in_cohorts_of_one_name_show_their_programmes(browser, make):
         make.Participation(organisation=company, cohort=cohort)
     offered = texts(browser.get("aid.enter_earlier", slug=company.slug), "#place option")[:2]
     assert [each.rpartition(", ")[0] for each in offered] == ["2026, Export", "2026, Incubator"]
+
+
+def test_applicants_of_one_name_show_their_references(browser, make):
+    stage = make.CallStage()
+    alike = {"call": stage.call, "stage": stage, "reviewed": True, "applicant_name": "Tind"}
+    for reference in ("APP-1", "APP-2"):
+        make.StageResult(stage=stage, application=make.Application(reference=reference, **alike))
+    page = browser.get("programmes.decide_together", id=stage.id)
+    assert texts(page, "label[for^=applications-]") == ["Tind, APP-1", "Tind, APP-2"]

@@ -27,7 +27,7 @@ from portal.programmes.rules.decisions import unknown_gap, without_feedback
 from portal.programmes.rules.scores import Cut
 from portal.programmes.rules.stages import next_stage
 from portal.programmes.service.decisions import DecisionWords
-from portal.web.forms.choices import as_id
+from portal.web.forms.choices import as_id, distinct_names
 from portal.web.forms.fields import Prose
 from portal.web.forms.form import Form
 from portal.web.forms.reasons import ReasonInBothLanguages
@@ -81,8 +81,11 @@ class DecideTogetherForm(ReasonInBothLanguages):
         ticked = [row.id for row in offered if places and is_ticked(row, cut, below=below)]
         form = cls(data={"applications": ticked})
         form.places, form.below, form.more = places, below, len(undecided) > len(offered)
-        form.applications.choices = [SelectChoice(row.id, label_of(row, cut)) for row in offered]
-        if tied := [row.applicant_name for row in offered if row.id in cut.tied]:
+        names = distinct_names([(row.id, row.applicant_name, row.reference) for row in offered])
+        form.applications.choices = [
+            SelectChoice(row.id, label_of(row, cut, name=names[row.id])) for row in offered
+        ]
+        if tied := [names[row.id] for row in offered if row.id in cut.tied]:
             form.tied = list_names(tied)
         goes_on = next_stage(stages(stage.call), stage) is not None
         outcomes = [each for each in Outcome if goes_on or each is not Outcome.ADVANCE]
@@ -119,21 +122,22 @@ def is_below(address: Mapping[str, str]) -> bool:
     return address.get("tick") == "below"
 
 
-def is_ticked(row: Row[UUID, str, float | None], cut: Cut, *, below: bool) -> bool:
+def is_ticked(row: Row[UUID, str, float | None, str | None], cut: Cut, *, below: bool) -> bool:
     """Tell whether an application stands on the side of the line that was asked for."""
     if below:
         return row.score is not None and row.id not in cut.above | cut.tied
     return row.id in cut.above
 
 
-def label_of(row: Row[UUID, str, float | None], cut: Cut) -> str:
+def label_of(row: Row[UUID, str, float | None, str | None], cut: Cut, *, name: str = "") -> str:
     """Name an application with its score, and say that it is tied at the line."""
+    name = name or row.applicant_name
     if row.score is None:
-        return str(row.applicant_name)
-    values = {"applicant": row.applicant_name, "score": language.number(round(row.score, 2))}
+        return name
+    values = {"applicant": name, "score": language.number(round(row.score, 2))}
     if row.id in cut.tied:
         return str(gettext("%(applicant)s (%(score)s, tied at the line)", **values))
-    return f"{row.applicant_name} ({values['score']})"
+    return f"{name} ({values['score']})"
 
 
 class ApproveTogetherForm(Form):

@@ -32,7 +32,7 @@ MOST = 200
 
 def undecided_applications(
     stage: CallStage, *, among: Collection[UUID] | None = None, actor: Actor
-) -> Sequence[Row[UUID, str, float | None]]:
+) -> Sequence[Row[UUID, str, float | None, str | None]]:
     """Return the applications in a stage for which nothing is prepared, the best first.
 
     `among` leaves only some. One more than `MOST` says that there are others.
@@ -42,7 +42,9 @@ def undecided_applications(
         .outerjoin(ApplicationDecision, is_pending_decision(actor))
         .where(Application.stage_id == stage.id, ApplicationDecision.id.is_(None))
         .where(Application.state == ApplicationState.IN_REVIEW)
-        .with_only_columns(Application.id, Application.applicant_name, StageResult.score)
+        .with_only_columns(
+            Application.id, Application.applicant_name, StageResult.score, Application.reference
+        )
         .order_by(StageResult.score.is_(None), StageResult.score.desc(), Application.id)
     )
     some = (
