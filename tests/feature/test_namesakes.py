@@ -1,5 +1,7 @@
 """What is typed for an organisation finds the one that is meant, or says how to choose."""
 
+from datetime import UTC, datetime, timedelta
+
 import pytest
 from sqlalchemy import select
 
@@ -152,3 +154,12 @@ def test_applicants_of_one_name_show_their_references(browser, make):
         make.StageResult(stage=stage, application=make.Application(reference=reference, **alike))
     page = browser.get("programmes.decide_together", id=stage.id)
     assert texts(page, "label[for^=applications-]") == ["Tind, APP-1", "Tind, APP-2"]
+
+
+def test_events_of_one_title_show_their_days(browser, make):
+    for day in (1, 8):
+        start = datetime(2025, 4, day, 8, tzinfo=UTC)
+        make.Event(title_en="Breakfast", starts_at=start, ends_at=start + timedelta(hours=1))
+    page = browser.get("initiatives.stories", slug=make.Initiative().slug)
+    offered = texts(page, "label[for^=events-]")
+    assert offered == ["Breakfast, 1 April 2025", "Breakfast, 8 April 2025"]

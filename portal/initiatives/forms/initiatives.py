@@ -19,11 +19,12 @@ from portal.models import (
     InitiativeContract,
     InitiativeRole,
     PartnerRole,
+    ResultRow,
 )
 from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.addresses import ADDRESS
-from portal.web.forms.choices import as_id
+from portal.web.forms.choices import as_id, distinct_names
 from portal.web.forms.fields import DayField, MarkedText, MaxLength, NewKey, OneLanguage, Trimmed
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.uploads import UploadField
@@ -217,9 +218,7 @@ class StoriesForm(Form):
         events = db.session.execute(queries.events(actor=actor).limit(most + 1)).all()
         form.more = max(len(news), len(events)) > most
         form.articles.choices = story_choices(own_articles, news[:most], lambda row: row.title)
-        form.events.choices = story_choices(
-            own_events, events[:most], lambda row: language.localized_text(row, "title")
-        )
+        form.events.choices = event_choices([*own_events, *events[:most]])
         if not form.is_submitted():
             form.articles.data = [row.id for row in own_articles]
             form.events.data = [row.id for row in own_events]
@@ -228,6 +227,15 @@ class StoriesForm(Form):
 
 class EditStoriesForm(Edited, StoriesForm):
     """The same form with a version, to detect concurrent edits."""
+
+
+def event_choices(events: Sequence[ResultRow]) -> list[SelectChoice]:
+    """Offer each event once; those of one title with their days."""
+    rows = []
+    for event in dict.fromkeys(events):
+        day = language.day_of(event.starts_at, event.zone)
+        rows.append((event.id, language.localized_text(event, "title"), language.day(day)))
+    return [SelectChoice(id, title) for id, title in distinct_names(rows).items()]
 
 
 def story_choices(
