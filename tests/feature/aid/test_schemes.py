@@ -34,6 +34,7 @@ def test_staff_add_a_legal_basis_with_a_ceiling_of_its_own(browser, session, mak
         "name_en": "Small aid", "name_nb": "Fiskeri", "basis_en": "A law", "basis_nb": "En lov",
         "ceiling": "30 000",
     }  # fmt: skip
+    assert "edit the old basis instead" in browser.get("aid.add_scheme").text
     browser.fill("aid.add_scheme", fairs)
     added = session.scalars(select(AidScheme).where(AidScheme.name_nb == "Fiskeri")).one()
     assert (added.key, added.years, added.register_days) == ("small_aid", 3, 20)
