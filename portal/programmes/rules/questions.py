@@ -96,10 +96,11 @@ def options_with_codes(
     An option with the same text keeps its code wherever it stands; one at the same place does where
     it is the same in either language, but for its spelling. Any other is new: answers are kept by
     code, and nobody who chose one option has chosen the next. The texts are the English ones where
-    there are any. A column of a table also stays the same when its heading gets longer or shorter,
-    unless two new headings are like it.
+    there are and were any. A column of a table also stays the same when its heading gets longer or
+    shorter, unless two new headings are like it.
     """
-    texts, language = (english, "en") if english else (norwegian, "nb")
+    stays_english = english and any(option["en"] for option in existing)
+    texts, language = (english, "en") if stays_english or not norwegian else (norwegian, "nb")
     by_text = {option[language]: option["code"] for option in existing if option[language]}
     codes = [by_text.get(text) for text in texts]
     pairs = list(zip_longest(english, norwegian, fillvalue=""))
@@ -112,7 +113,7 @@ def options_with_codes(
     for place, code in enumerate(codes):
         if code is None:
             taken = {code for code in codes if code} | {option["code"] for option in existing}
-            codes[place] = distinct(slug(texts[place]) or "option", taken)
+            codes[place] = distinct(slug((english or norwegian)[place]) or "option", taken)
     return [
         {"code": code or "", "en": en, "nb": nb}
         for code, (en, nb) in zip(codes, pairs, strict=True)

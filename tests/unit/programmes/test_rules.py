@@ -310,6 +310,14 @@ def test_an_option_keeps_its_code_when_its_second_language_comes_later():
     assert [option["code"] for option in both] == ["norge", "europa"]
 
 
+def test_an_option_keeps_its_code_when_it_is_moved_as_it_gets_its_english():
+    known = question_rules.options_with_codes([], ["Musikk", "Annet"])
+    made = question_rules.options_with_codes(
+        ["Music", "Games", "Other"], ["Musikk", "Spill", "Annet"], existing=known
+    )
+    assert [option["code"] for option in made] == ["musikk", "games", "annet"]
+
+
 def test_new_options_get_codes_of_their_own():
     made = question_rules.options_with_codes(["Ja, ofte", "!", "?"], ["a", "b", "c"])
     assert [option["code"] for option in made] == ["ja-ofte", "option", "option-2"]
