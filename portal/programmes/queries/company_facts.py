@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import select
 
 from portal.core.vocabulary import Word
-from portal.core.wording import N_
+from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import (
     CompanyFact,
@@ -87,15 +87,16 @@ def facts_of_register(
 def employees(record: CompanyRecord) -> Sequence[str]:
     """Return how many work in a company: as a number, which is withheld of few, and as a class."""
     if record.few_employees:
-        return [language.translate(N_("1 to 4")), *wordings(SizeClass.MICRO)]
+        few = language.in_both(Sentence(N_("1 to 4")))
+        return [*language.in_order(few), *wordings(SizeClass.MICRO)]
     if record.employees is None:
         return []
     return [str(record.employees), *wordings(size_class(record.employees))]
 
 
 def wordings(word: Word | None) -> Sequence[str]:
-    """Return how people call a word: in the reader's language, and in English."""
-    return [language.translate(word.label), word.label] if word else []
+    """Return how people call a word: in the reader's language, and in the other."""
+    return language.in_order(language.in_both(Sentence(word.label))) if word else []
 
 
 def tier_names(organisation_id: UUID, *, now: datetime) -> Sequence[str]:

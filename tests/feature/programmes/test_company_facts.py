@@ -167,3 +167,11 @@ def test_that_few_work_there_is_written_where_words_fit_and_is_no_number(
     section()
     answers = {each.key: each.value for each in session.scalars(select(Answer))}
     assert (answers["size"], answers.get("employees")) == ("1 to 4", None)
+
+
+def test_an_option_in_norwegian_alone_is_chosen_for_who_reads_english(session, call, section):
+    kind = session.scalar(select(Question).filter_by(key="kind"))
+    kind.options = [{"code": "ny", "en": "", "nb": "Oppstartsbedrift"}]
+    session.commit()
+    section()
+    assert session.scalar(select(Answer.value).filter_by(key="kind")) == "ny"
