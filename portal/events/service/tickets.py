@@ -9,7 +9,7 @@ from sqlalchemy import delete, exists, select
 from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, NotAllowed, Refused
-from portal.core.wording import N_, Sentence
+from portal.core.wording import N_, Bilingual, Sentence
 from portal.events import policy, rules
 from portal.events.audit_actions import EventAction
 from portal.events.queries.delegates import largest_delegation
@@ -128,7 +128,8 @@ def resize_quota(quota: Quota, size: int | None, *, actor: Actor, now: datetime)
     event = lock_to_offer(quota.event_id)
     if size is not None and size < quota.held:
         raise Mistake("size", TOO_FEW)
-    values = {"part": quota.name_en, "part_nb": quota.name_nb, "before": quota.size, "after": size}
+    names = audit.in_both("part", Bilingual.of(quota, "name"))
+    values = {**names, "before": quota.size, "after": size}
     quota.size = size
     quota.version += 1
     audit.record(
@@ -331,5 +332,5 @@ def record_change(
 ) -> None:
     """Write down what was done with a part of an event."""
     event.updated_at = now
-    values = {"part": part.name_en, "part_nb": part.name_nb}
+    values = audit.in_both("part", Bilingual.of(part, "name"))
     audit.record(action, event, actor=actor, now=now, about=About(details=values))

@@ -27,6 +27,16 @@ def test_a_quota_is_renamed_and_the_timeline_says_so(browser, ticket):
     assert "Quota edited Hotel rooms" in page.main.get_text(" ", strip=True)
 
 
+@pytest.mark.parametrize(
+    ("size", "deed"), [("5", "Quota edited"), ("9", "Number of places changed")]
+)
+def test_the_timeline_names_a_quota_that_has_no_english_name(browser, ticket, size, deed):
+    words = {"name_en": "", "name_nb": "Hotellrom", "size": size}
+    browser.fill("events.edit_quota", words, id=ticket.quotas[0].id)
+    page = browser.get("events.manage_event", slug="fair")
+    assert f"{deed} Hotellrom" in page.main.get_text(" ", strip=True)
+
+
 def test_a_ticket_gets_other_quotas_until_somebody_has_it(browser, make, ticket):
     [stand], hotel = ticket.quotas, make.Quota(event=ticket.event)
     browser.fill("events.edit_ticket", {"quota_ids": str(hotel.id)}, id=ticket.id)
