@@ -134,7 +134,7 @@ def follow_ups(*, actor: Actor, now: datetime) -> DeskQuery:
         .join(FollowUp.resolution)
         .where(FollowUp.owner_id == actor.id, FollowUp.state == FollowUpState.OPEN)
         .where(~stepped_out_of(Resolution.item_id, actor=actor))
-        .order_by(FollowUp.due_on)
+        .order_by(FollowUp.due_on.nulls_last())
     )
 
 

@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy import select, text, update
 from sqlalchemy.exc import DatabaseError
 
+from portal.governance import desk_query
 from portal.governance.meetings import documents
 from portal.models import (
     AgendaItem,
@@ -377,6 +378,14 @@ def test_it_is_overdue_once_its_day_is_over_where_the_cluster_is(at, browser, ma
         at(datetime(2040, 1, 10, hour, 30, tzinfo=UTC))
         browser.sign_in(kari)
         assert ("Overdue since" in browser.get("site.desk").main.text) is is_overdue
+
+
+def test_those_without_a_day_push_no_overdue_one_off_the_desk(browser, make, kari):
+    for _ in range(desk_query.MOST):
+        make.FollowUp(owner=kari, due_on=None)
+    make.FollowUp(owner=kari, due_on=days(-3).date())
+    browser.sign_in(kari)
+    assert "Overdue since" in browser.get("site.desk").main.text
 
 
 def test_somebody_else_is_chosen_to_see_to_it_when_its_owner_is_blocked(browser, loan, per):
