@@ -78,3 +78,11 @@ class InZone:
 
     at: datetime
     zone: str
+
+
+@dataclass(frozen=True)
+class TimeSpan:
+    """From when to when something lasts, on the cluster's clock."""
+
+    first: datetime
+    last: datetime

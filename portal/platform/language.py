@@ -21,7 +21,16 @@ from werkzeug.http import parse_accept_header
 
 from portal.core.alphabet import name_key
 from portal.core.vocabulary import Word
-from portal.core.wording import N_, NAMELESS, Bilingual, InZone, Money, Quotation, Sentence
+from portal.core.wording import (
+    N_,
+    NAMELESS,
+    Bilingual,
+    InZone,
+    Money,
+    Quotation,
+    Sentence,
+    TimeSpan,
+)
 from portal.extensions import babel
 from portal.models.base import PersonName
 
@@ -439,6 +448,7 @@ WRITTEN: Sequence[tuple[type[Any], Callable[[Any], object]]] = (
     (Bilingual, localized_text),
     (Money, lambda sum_: money(sum_.hundredths, sum_.currency)),
     (InZone, lambda zoned: moment(zoned.at, zoned.zone)),
+    (TimeSpan, lambda time: period(time.first, time.last, zone())),
     (datetime, deadline),
     (date, day),
     (float, number),

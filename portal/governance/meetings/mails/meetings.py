@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 from uuid import UUID
 
-from portal.core.wording import N_, Bilingual, Sentence
+from portal.core.wording import N_, Bilingual, Sentence, TimeSpan
 from portal.governance.meetings.calendars import meeting_entry
 from portal.models import AgendaItem, AgendaPurpose, BodyMeeting, Person
 from portal.platform import language, mail, newcomers
@@ -21,7 +21,7 @@ NO_SEAT_NOW = N_("“%(title)s” has changed. You have no seat that counts now;
 NO_MEMBER_NOW = N_("You represent no member now, so you are not called to “%(title)s” any more.")
 OUT = N_("Your calendar takes it out.")
 ITEM = N_("%(number)s. %(title)s")
-MEETS = N_("%(body)s meets on %(when)s: “%(title)s”.")
+MEETS = N_("%(body)s meets from %(period)s: “%(title)s”.")
 LATE = N_("It is called at short notice: %(late)s")
 READ = N_("Open the page to read them before the meeting.")
 ASK = N_("Open the page to read the papers, and say whether you come.")
@@ -103,7 +103,7 @@ def change_letters(
 ) -> Sequence[Letter]:
     """Tell people that a meeting has moved, or is somewhere else."""
     subject = N_("Changed: %(body)s meets on %(when)s")
-    first = N_("%(body)s now meets on %(when)s, for %(minutes)s minutes.")
+    first = N_("%(body)s now meets from %(period)s.")
     anew = N_("Where the time is new, say once more whether you come.")
     late = (LATE,) if meeting.short_notice else ()
     first_lines = (first, *late, *places(meeting))
@@ -173,7 +173,8 @@ def letters(
     """Put letters about a meeting together."""
     values = {
         "body": Bilingual.of(meeting.body, "name"), "when": meeting.starts_at,
-        "title": meeting.title, "minutes": meeting.minutes, "place": meeting.place,
+        "period": TimeSpan(meeting.starts_at, meeting.ends_at),
+        "title": meeting.title, "place": meeting.place,
         "link": meeting.link, "reason": meeting.cancel_reason, "late": meeting.short_notice,
     }  # fmt: skip
     page, label = f"/boards/meetings/{meeting.id}", Sentence(N_("Open the meeting"))

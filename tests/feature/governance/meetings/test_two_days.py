@@ -2,7 +2,9 @@
 
 import pytest
 
+from portal.governance.meetings.mails.meetings import change_letters, invitation_letters
 from portal.models import BodyKind
+from portal.platform import language
 from tests.feature.governance.meetings.test_corrected_seats import (
     march,
     note_all,
@@ -46,3 +48,16 @@ def test_whose_seat_begins_on_the_second_day_can_have_come(browser, make, semina
     note_all(browser, seminar)
     assert present(browser, seminar) == "2 of 2"
     assert "Was there Eva Moe, Liv Aas, Per Dahl Have" in sent_minutes(browser, seminar)
+
+
+@pytest.mark.parametrize(("hours", "end"), [(31, "Saturday 6 March 2027 at 16:00"), (2, "11:00")])
+def test_its_page_and_letters_say_when_it_ends(app, browser, seminar, per, hours, end):
+    seminar.minutes = hours * 60
+    browser.sign_in(per)
+    texts = [browser.get("governance.meeting", id=seminar.id).main.text]
+    for write in (invitation_letters, change_letters):
+        with app.app_context(), language.in_language("en"):
+            [letter] = write(seminar, [per], now=march(1))
+            texts.append(language.translate_sentence(letter.paragraphs[0]))
+    for text in texts:
+        assert f"Friday 5 March 2027 at 09:00 to {end}" in " ".join(text.split())
