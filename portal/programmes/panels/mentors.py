@@ -51,16 +51,16 @@ def init_app() -> None:
 
 
 def session_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
-    """Return the line about an hour with a mentor: to be confirmed, or to come."""
+    """Return the line about an hour with a mentor: to be confirmed, under way, or to come."""
     values = {"other": row.display_name if row.is_mentor else row.name, "topic": row.topic}
-    over = row.starts_at <= now
+    over = not row.is_on_or_ahead
     title, why = CONFIRM if over else MEET if row.topic else MEET_ABOUT_NOTHING
     return Line(
         title=Sentence(title, values),
         why=Sentence(why, values),
         endpoint="mentors.session",
         values={"id": row.id},
-        due=None if over else row.starts_at,
+        due=row.starts_at if row.starts_at > now else None,
         since=row.starts_at if over else None,
         waits=over,
     )

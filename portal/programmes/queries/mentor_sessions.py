@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, and_, func, or_, select
+from sqlalchemy import ColumnElement, Select, and_, extract, func, or_, select
 from sqlalchemy.orm import joinedload
 from sqlalchemy.orm.interfaces import ORMOption
 
@@ -54,6 +54,16 @@ TAKES_TIME = (MentorSession.state != SessionState.CANCELLED) & or_(
     MentorSession.mentor_confirmed_at.is_(None),
     DISPUTED,
 )
+
+
+def is_on_or_ahead(*, now: datetime) -> ColumnElement[bool]:
+    """Return the condition that a time is booked, and has neither ended nor been reported."""
+    ends = extract("epoch", MentorSession.starts_at) + MentorSession.minutes * 60
+    return and_(
+        MentorSession.state == SessionState.BOOKED,
+        MentorSession.starts_at > now - LONGEST,
+        ends > now.timestamp(),
+    )
 
 
 def with_both_sides() -> Sequence[ORMOption]:
@@ -141,7 +151,8 @@ def booked_by_company(organisation_id: UUID, *, now: datetime) -> Sequence[Mento
 
 def booked_with_mentor(mentor: Mentor, *, now: datetime) -> Sequence[MentorSession]:
     """Return what is booked with a mentor, however many free hours come before it."""
-    return booked_ahead(MentorSession.mentor_id == mentor.id, now=now)
+    statement = sessions_of(MentorSession.mentor_id == mentor.id, is_on_or_ahead(now=now))
+    return db.session.scalars(statement).all()
 
 
 def booked_ahead(which: ColumnElement[bool], *, now: datetime) -> Sequence[MentorSession]:
@@ -155,6 +166,7 @@ def sessions_to_report(mentor: Mentor, *, now: datetime) -> Sequence[MentorSessi
     statement = sessions_of(
         MentorSession.mentor_id == mentor.id,
         MentorSession.starts_at <= now,
+        ~is_on_or_ahead(now=now),
         MentorSession.state.in_((SessionState.BOOKED, *REPORTED)),
         MentorSession.mentor_confirmed_at.is_(None),
         MentorSession.mentor_said.is_(None),
@@ -303,6 +315,7 @@ def select_sessions_on_desk(actor: Actor, *, now: datetime) -> AnySelect:
         select(
             MentorSession.id, MentorSession.starts_at, MentorSession.topic, Person.name,
             Organisation.display_name, is_mentor.label("is_mentor"),
+            is_on_or_ahead(now=now).label("is_on_or_ahead"),
         )
         .join(MentorSession.mentor)
         .join(Mentor.person)
