@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import datetime, timedelta
 from uuid import UUID
 
 from sqlalchemy import CheckConstraint, ForeignKey, Index, Select, select
@@ -34,6 +34,11 @@ class InterviewTime(Row):
 
     stage: Mapped[CallStage] = relationship()
     application: Mapped[Application | None] = relationship()
+
+    @property
+    def ends_at(self) -> datetime:
+        """When the talk is over."""
+        return self.starts_at + timedelta(minutes=self.minutes)
 
     @classmethod
     def visible_to(cls, actor: Actor) -> Select[InterviewTime]:

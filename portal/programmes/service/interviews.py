@@ -1,11 +1,12 @@
 """Interview times: offered by staff, booked by applicants."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from uuid import UUID
 
 from portal.core.errors import Mistake, Refused
-from portal.core.wording import N_, Sentence
+from portal.core.wording import N_, InZone, Sentence
 from portal.extensions import db
 from portal.models import Actor, Application, ApplicationState, CallStage, InterviewTime
 from portal.platform import audit, mail
@@ -23,6 +24,7 @@ MOST_AT_ONCE = 50
 PAST = Sentence(N_("This time has passed. Choose a later one."))
 GONE = Sentence(N_("Somebody else has just taken this time. Choose another."))
 TAKEN = Sentence(N_("An applicant has taken this time. Agree on another with them first."))
+OVERLAPS = N_("These times overlap the talk on %(when)s. Choose another time or place.")
 NOT_ASKED = Sentence(N_("There is nothing to choose a time for any more."))
 
 
@@ -42,10 +44,10 @@ def offer_times(stage: CallStage, series: InterviewSeries, *, actor: Actor, now:
         raise Mistake("starts_at", PAST)
     lock(stage)
     waiting = queries.waiting_applications(stage, now=now)
-    there = {(time.starts_at, time.place) for time in queries.times(stage, actor=actor)}
+    there = [time for time in queries.times(stage, actor=actor) if time.place == series.place]
     for number in range(min(series.number, MOST_AT_ONCE)):
         starts_at = series.starts_at + timedelta(minutes=number * series.minutes)
-        if (starts_at, series.place) in there:  # sent twice
+        if any(time.starts_at == starts_at for time in there):  # sent twice
             continue
         row = InterviewTime(
             stage_id=stage.id,
@@ -54,6 +56,7 @@ def offer_times(stage: CallStage, series: InterviewSeries, *, actor: Actor, now:
             place=series.place,
             created_at=now,
         )
+        require_no_overlap(row, there, zone=stage.call.zone)
         db.session.add(row)
     about = About(internal=True)
     audit.record(ProgrammeAction.TIMES_OFFERED, stage.call, actor=actor, now=now, about=about)
@@ -61,6 +64,13 @@ def offer_times(stage: CallStage, series: InterviewSeries, *, actor: Actor, now:
         for application in waiting:
             people = applicants_to_notify(application, now=now)
             mail.queue(*letters.times_offered(application, people))
+
+
+def require_no_overlap(time: InterviewTime, others: Sequence[InterviewTime], *, zone: str) -> None:
+    """Refuse a talk during one of the others. One may begin when another ends."""
+    for other in others:
+        if other.starts_at < time.ends_at and time.starts_at < other.ends_at:
+            raise Mistake("starts_at", Sentence(OVERLAPS, {"when": InZone(other.starts_at, zone)}))
 
 
 def remove_time(time: InterviewTime, *, actor: Actor, now: datetime) -> None:

@@ -134,3 +134,15 @@ def test_a_talk_that_was_held_stays_with_who_withdraws(browser, session, invited
     browser.sign_in(founder)
     browser.fill("programmes.withdraw", id=application.id)
     assert time.application_id == application.id
+
+
+@pytest.mark.parametrize("clock", ["09:15", "10:45"])
+def test_talks_in_one_place_do_not_overlap(browser, session, read, invited, clock):
+    more = TIMES | {"starts_at": f"2040-01-01T{clock}"}
+    page = browser.send("programmes.interview_times", more, id=read.stage.id, expect=422)
+    assert "overlap the talk on" in page.text
+    assert session.query(InterviewTime).count() == 2
+    browser.send("programmes.interview_times", more | {"place": "Room 3"}, id=read.stage.id)
+    before = TIMES | {"starts_at": "2040-01-01T09:00"}
+    browser.send("programmes.interview_times", before, id=read.stage.id)
+    assert session.query(InterviewTime).count() == 6
