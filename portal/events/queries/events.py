@@ -59,8 +59,8 @@ def past_page(mark: str | None, *, now: datetime) -> PageOfRows:
 
 
 def cancelled_events(*, now: datetime) -> Sequence[Event]:
-    """Return the events that would have come and were cancelled."""
-    query = select_events(EventState.CANCELLED).where(Event.starts_at > now)
+    """Return the events that were cancelled and would be on or to come."""
+    query = select_events(EventState.CANCELLED).where(Event.ends_at > now)
     return db.session.scalars(query.order_by(Event.starts_at, Event.id).limit(10)).all()
 
 

@@ -232,3 +232,11 @@ def test_the_last_days_before_an_event_are_counted_where_it_is_held(browser, ibc
     for hour, told in ((21, "tomorrow"), (22, "today")):
         at(datetime(2027, 9, 9, hour, 30, tzinfo=UTC))
         assert browser.get("events.event", slug="ibc-2027").select_one("dd .when").text == told
+
+
+def test_what_is_cancelled_is_listed_until_it_would_have_ended(browser, ibc, at):
+    ibc.state, ibc.cancelled_at = "cancelled", NOW
+    at(ibc.starts_at)
+    assert titles(browser.get("events.index")) == ["Joint stand at IBC"]
+    at(ibc.ends_at)
+    assert titles(browser.get("events.index")) == []
