@@ -153,18 +153,18 @@ def select_second_posts(survivor: Person, duplicate: Person) -> Select[UUID]:
 
 
 def select_events(person: Person, *, now: datetime) -> Select[UUID]:
-    """Select the events to come for which somebody is registered."""
+    """Select the events, on or to come, for which somebody is registered."""
     theirs = select(Delegate.event_id).where(
         Delegate.person_id == person.id, Delegate.state.in_(ACTIVE_STATES)
     )
-    return select(Event.id).where(Event.id.in_(theirs), Event.starts_at > now)
+    return select(Event.id).where(Event.id.in_(theirs), Event.ends_at > now)
 
 
 def select_delegates(coordinator: Person, *, now: datetime) -> Select[UUID]:
-    """Select the others whom somebody has registered for events to come."""
+    """Select the others whom somebody has registered for events that are on or to come."""
     theirs = select(Registration.id).where(
         Registration.registered_by_id == coordinator.id,
-        Registration.event.has(Event.starts_at > now),
+        Registration.event.has(Event.ends_at > now),
     )
     return select(Delegate.id).where(
         Delegate.registration_id.in_(theirs),

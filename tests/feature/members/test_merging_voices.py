@@ -177,3 +177,13 @@ def test_the_preview_tells_of_answers_that_end_with_the_seat_of_an_organisation(
         make.WrittenAnswer(seat__person=make.colleague(each), seat__organisation=each)
     preview = merge_organisations(app, session, make, stays, goes)
     assert (preview["seats_end"], preview.get("answers_lapse")) == (1, 1)
+
+
+def test_the_preview_tells_of_an_event_that_is_under_way(make, merge, survivor, lost):
+    event = make.Event(past=True)
+    event.ends_at = days(2)
+    ticket = make.ticket(event, 5)
+    for person in (survivor, lost):
+        make.guest(ticket, person=person, email=person.email)
+    make.delegate(ticket, registered_by=lost)
+    assert merge() == {"places_twice": 1, "coordinates_no_more": 1}
