@@ -30,11 +30,13 @@ class PlannedIndicator:
     """A row of a sheet with its predecessor, the indicator `before`.
 
     With `measured` the calculation is carried over; a `doubt` asks staff to check it.
+    With `at_most` its last limit was a maximum.
     """
 
     row: SheetIndicator
     before: Indicator | None = None
     measured: bool = False
+    at_most: bool = False
     doubt: Sentence | None = None
 
     @property
@@ -64,7 +66,10 @@ def plan_row(
     alike = [each for each, own in free if is_alike(row.name, each, own)] or renumbered
     for before in alike:
         if row.unit in (None, before.unit):
-            return PlannedIndicator(row=with_unit(row, before), before=before, measured=True)
+            at_most = had_maximum(before, [*alike, *renumbered])
+            return PlannedIndicator(
+                row=with_unit(row, before), before=before, measured=True, at_most=at_most
+            )
     if alike:
         doubt = Sentence(OTHER_UNIT, {"minimum": row.wanted}) if alike[0].calculation else None
         return PlannedIndicator(row=row, before=alike[0], doubt=doubt)
@@ -72,6 +77,16 @@ def plan_row(
     lost = next((each for each in others if each.calculation), others[0] if others else None)
     name = Bilingual(lost.name_en, lost.name_nb) if lost else None
     return PlannedIndicator(row=row, doubt=Sentence(OTHER_NAME, {"name": name}) if lost else None)
+
+
+def had_maximum(before: Indicator, earlier: Sequence[Indicator]) -> bool:
+    """Tell whether the last limit was a maximum; a set that is not official keeps no limits."""
+    same = [
+        each
+        for each in earlier
+        if (each.unit, each.calculation) == (before.unit, before.calculation)
+    ]
+    return next((each.at_most for each in same if each.minimum is not None or each.unread), False)
 
 
 def successors(earlier: IndicatorSet, later: IndicatorSet) -> Mapping[UUID, Indicator]:

@@ -111,7 +111,7 @@ def make_indicator(planned: PlannedIndicator, *, language: str) -> Indicator:
     if before and planned.measured:
         indicator.calculation, indicator.aim = before.calculation, before.aim
         is_bare = row.minimum is not None and BARE_NUMBER.fullmatch(row.wanted) is not None
-        indicator.at_most = before.at_most and is_bare
+        indicator.at_most = planned.at_most and is_bare
     return indicator
 
 

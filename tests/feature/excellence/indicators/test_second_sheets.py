@@ -119,3 +119,16 @@ def test_a_sheet_names_the_indicators_that_leave_their_documents_behind(browser,
     assert "These get another number" not in read_set(browser, ONE_MORE, name="2028")
     back = read_set(browser, "No;Indicator;Minimum\n4.3;Action plan;yes\n", name="2029")
     assert "4.3 Action plan: until now 4.4" in back
+
+
+def test_a_maximum_outlasts_a_sheet_that_is_not_official(browser, session, first):
+    row = "No;Indicator;Minimum\n2.6;Stability of participation;"
+    read_set(browser, row + "10 %")
+    limit = session.scalars(select(Indicator).filter_by(minimum=10_00)).one()
+    browser.fill("label.edit_indicator", {"at_most": "y"}, id=limit.id)
+    draft = {"name": "Draft", "valid_from": "2026-05-11", "official": "", "language": "en"}
+    draft["lines"] = row + "11 %"
+    seen = browser.fill("label.bring_set", draft, expect=200).select_one("input[name=seen]")
+    browser.fill("label.bring_set", draft | {"seen": seen["value"]})
+    read_set(browser, row + "12 %", name="2028")
+    assert session.scalars(select(Indicator.at_most).filter_by(minimum=12_00)).one()
