@@ -61,7 +61,7 @@ def plan_row(
     One whose name another row has was renumbered, however alike this row is.
     """
     numbered = [(each, own) for own in sets for each in own if each.code == row.code]
-    renumbered = [each for own in sets for each in own if likeness(row.name, each) == SAME_NAME]
+    renumbered = [each for own in sets for each in namesakes(row.name, row.group, own)]
     free = [(each, own) for each, own in numbered if not names_of(each) & other_names]
     alike = [each for each, own in free if is_alike(row.name, each, own)] or renumbered
     for before in alike:
@@ -92,12 +92,14 @@ def had_maximum(before: Indicator, earlier: Sequence[Indicator]) -> bool:
 def successors(earlier: IndicatorSet, later: IndicatorSet) -> Mapping[UUID, Indicator]:
     """Return what each indicator of a set is in a later one, by its id, if it is there."""
     by_code = {each.code: each for each in earlier.indicators}
-    by_name = {name: each for each in earlier.indicators for name in names_of(each)}
     pairs = [(by_code[each.code], each) for each in later.indicators if each.code in by_code]
     same = {before.id: each for before, each in pairs if names_of(before) & names_of(each)}
     others = [each for each in later.indicators if each not in same.values()]
     renumbered = {
-        by_name[name].id: each for each in others for name in names_of(each) & by_name.keys()
+        before.id: each
+        for each in others
+        for name, group in ((each.name_en, each.group_en), (each.name_nb, each.group_nb))
+        for before in namesakes(name, group, earlier.indicators)[-1:]
     }
     unmatched = [(before, each) for before, each in pairs if each in others]
     reworded = {before.id: each for before, each in unmatched if goes_on(before, each)}
@@ -118,10 +120,17 @@ def former_codes(rows: Sequence[SheetIndicator], own: IndicatorSet | None) -> Ma
     indicators = own.indicators if own else ()
     former = {}
     for row in rows:
-        codes = [each.code for each in indicators if row.name.casefold() in names_of(each)]
+        codes = [each.code for each in namesakes(row.name, row.group, indicators)]
         if codes and row.code not in codes:
             former[row.code] = codes[0]
     return former
+
+
+def namesakes(name: str, group: str, own: Sequence[Indicator]) -> Sequence[Indicator]:
+    """Return the indicators of a set that have a name: only those of a group, if it has any."""
+    named = [each for each in own if name.casefold() in names_of(each)]
+    in_group = [each for each in named if group and group in (each.group_en, each.group_nb)]
+    return in_group or named
 
 
 def names_of(indicator: Indicator) -> set[str]:
