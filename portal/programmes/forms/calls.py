@@ -112,12 +112,14 @@ class NewCallForm(CallForm):
 
     @classmethod
     def about(cls, cohort: Cohort) -> Self:
-        """Begin with the cluster's zone, two weeks for an answer, and whoever is asking."""
+        """Begin with whoever is asking, and the zone and days to answer of the call to copy."""
         actor = current_actor()
         like = request.args.get("like")
-        form = cls(zone=language.zone(), offer_days=14, contact_id=actor.id, like=like)
-        form.contact_id.choices = team_choices()
         earlier = queries.earlier_calls(cohort, actor=actor)
+        old = next((call for call in earlier if str(call.id) == like), None)
+        zone, offer_days = (old.zone, old.offer_days) if old else (language.zone(), 14)
+        form = cls(zone=zone, offer_days=offer_days, contact_id=actor.id, like=like)
+        form.contact_id.choices = team_choices()
         call_choices = [SelectChoice(call.id, title_of(call, beside=cohort)) for call in earlier]
         form.like.choices = [SelectChoice("", _("None: write a new one")), *call_choices]
         return form

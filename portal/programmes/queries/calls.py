@@ -75,8 +75,10 @@ def calls(actor: Actor, *, state: CallState | None, mark: str | None) -> PageOfR
 
 def earlier_calls(cohort: Cohort, *, actor: Actor) -> Sequence[Call]:
     """Return the calls that a new one may begin with, those of the same programme first."""
-    titles = Load(Call).load_only(Call.id, Call.programme_id, Call.title_en, Call.title_nb)
-    statement = Call.visible_to(actor).options(titles, joinedload(Call.programme), raiseload("*"))
+    columns = Load(Call).load_only(
+        Call.id, Call.programme_id, Call.title_en, Call.title_nb, Call.zone, Call.offer_days
+    )
+    statement = Call.visible_to(actor).options(columns, joinedload(Call.programme), raiseload("*"))
     others = Call.programme_id != cohort.programme_id
     return db.session.scalars(
         statement.order_by(others, Call.closes_at.desc(), Call.id).limit(100)

@@ -59,3 +59,13 @@ def test_the_button_passes_over_a_cohort_that_was_cancelled(browser, make, team)
     browser.sign_in(team)
     button = browser.get("programmes.manage_call", id=old.id).find("a", string="Next year’s call")
     assert str(planned.id) in button["href"]
+
+
+def test_the_form_begins_with_the_zone_and_days_of_the_old_call(browser, make, team):
+    old = make.Call(closed=True, zone="Europe/London", offer_days=5)
+    cohort = make.Cohort(programme=old.programme)
+    browser.sign_in(team)
+    for like, zone, days in ((old.id, "Europe/London", "5"), ("gone", "Europe/Oslo", "14")):
+        page = browser.get("programmes.make_call", id=cohort.id, like=like)
+        assert page.select_one("[name=offer_days]")["value"] == days
+        assert page.select_one("[name=zone] [selected]")["value"] == zone
