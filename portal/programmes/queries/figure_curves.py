@@ -20,7 +20,7 @@ from portal.models import (
     Participation,
 )
 from portal.programmes.presentation.figures import write_figure, write_month
-from portal.programmes.queries.figure_requests import UNANSWERED, own_token
+from portal.programmes.queries.figure_requests import UNANSWERED, is_past, own_token
 from portal.programmes.queries.portfolio_scope import is_second_place, valid_or_null
 from portal.programmes.rules.portfolio import find_middle_half
 
@@ -29,8 +29,8 @@ POINTS = 6
 REPORTED = (FigureRequestState.ANSWERED, FigureRequestState.ACCEPTED)
 #: Amounts from here on are drawn in thousands, in hundredths.
 THOUSANDS = 1_000_000
-#: A request with one of its values; one without values has a row, too.
-OwnRow = Row[FigureRequest, FigureValue | None, Figure | None, int | None]
+#: A request with one of its values, and whether it waits; one without values has a row, too.
+OwnRow = Row[FigureRequest, FigureValue | None, Figure | None, int | None, bool]
 
 
 @dataclass(frozen=True)
@@ -78,7 +78,7 @@ def own_figures(place: Participation | Application, *, actor: Actor | None) -> O
         own = {place.organisation_id, *(actor.organisation_ids if actor else ())}
         ends = {figure.id: points[-1].FigureRequest for figure, points in by_figure.items()}
         others = values_of_others(place, ends, own=own)
-    waits = [row.FigureRequest for row in rows if row.FigureRequest.state in UNANSWERED]
+    waits = [row.FigureRequest for row in rows if row.waits]
     curves = [
         make_curve(figure, figure_rows, others.get(figure.id, ()))
         for figure, figure_rows in sorted(by_figure.items(), key=lambda item: item[0].id)
@@ -96,8 +96,11 @@ def own_rows(place: Participation | Application) -> Sequence[OwnRow]:
         if isinstance(place, Participation)
         else FigureRequest.application_id
     )
+    is_owed = (FigureRequest.state == FigureRequestState.OPEN) & ~is_past()
+    waits = is_owed | (FigureRequest.state == FigureRequestState.RETURNED)
+    valid = valid_or_null(FigureRequest)
     statement = (
-        select(FigureRequest, FigureValue, Figure, valid_or_null(FigureRequest).label("valid"))
+        select(FigureRequest, FigureValue, Figure, valid.label("valid"), waits.label("waits"))
         .outerjoin(FigureRequest.values)
         .outerjoin(FigureValue.figure)
         .where(key == place.id)

@@ -60,3 +60,17 @@ def test_nobody_is_reminded_of_what_a_later_request_replaced(
     skipped.due_on = date(2026, 7, 3)
     run_jobs()
     assert len(mails(session)) == letters
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("kind", ["replaced", "start", "asked back"])
+def test_the_page_of_the_company_asks_for_nothing_replaced(browser, skipped, founder, team, kind):
+    if kind == "start":
+        skipped.moment, skipped.months = FigureMoment.START, 0
+    if kind == "asked back":
+        skipped.state, skipped.question = FigureRequestState.RETURNED, "So many?"
+        skipped.answered_at = days(-90)
+    for reader, button in ((founder, "Report your figures for"), (team, "Figures owed for")):
+        browser.sign_in(reader)
+        page = browser.get("programmes.participation", id=skipped.participation_id)
+        assert (button in page.text) is (kind != "replaced")
