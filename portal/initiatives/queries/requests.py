@@ -58,6 +58,7 @@ from portal.models import (
 )
 from portal.models.members.addresses import is_reachable
 from portal.models.members.people import is_notified
+from portal.platform.cluster import day_of
 from portal.platform.organisations import (
     people_or_representatives,
 )
@@ -331,16 +332,19 @@ def late_requests(*, today: date) -> Select[HelpRequest]:
 def ends_soon(*, today: date) -> ColumnElement[bool]:
     """Return the condition for a contract that ends soon, or did, and nobody said that it may.
 
-    Nobody renews one with a partner that left, or of an initiative that is over.
+    Nobody renews one with a partner that left, or of an initiative that is over, or one that was
+    entered for the record after its end.
     """
     goes_on = (
         select(InitiativePartner.id)
         .join(InitiativePartner.initiative)
         .where(InitiativePartner.left_on.is_(None), Initiative.state != InitiativeState.ENDED)
     )
-    near = InitiativeContract.ends_on <= today + ENDS_SOON
+    ends_on = InitiativeContract.ends_on
+    near = ends_on <= today + ENDS_SOON
+    for_the_record = (ends_on < today) & (ends_on < day_of(InitiativeContract.created_at))
     unsaid = InitiativeContract.accepted.is_(False)
-    return near & unsaid & InitiativeContract.partner_id.in_(goes_on)
+    return near & unsaid & ~for_the_record & InitiativeContract.partner_id.in_(goes_on)
 
 
 def contracts_to_renew(*, today: date) -> Select[InitiativeContract]:

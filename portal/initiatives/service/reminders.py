@@ -25,8 +25,6 @@ def remind(*, now: datetime) -> None:
         if note_reminder(request.id, LATE, since=request.due_on, now=now):
             remind_of_answer(request, now=now)
     for contract in db.session.scalars(queries.contracts_to_renew(today=day).with_for_update()):
-        if contract.ends_on < min(day, today(now=contract.created_at)):
-            continue  # entered for the record, after its end
         first_day = contract.ends_on - queries.ENDS_SOON
         if note_reminder(contract.id, ENDS, since=first_day, now=now):
             remind_of_end(contract, now=now)

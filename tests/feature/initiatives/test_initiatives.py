@@ -112,7 +112,7 @@ def test_a_contract_about_to_end_is_on_the_desk_until_somebody_says_it_may(
     contract.ends_on = days(0).date()  # its last day is a whole one
     assert "has ended" not in browser.get("site.desk").text
     assert "it has ended" not in browser.get("initiatives.manage", slug=lead.initiative.slug).text
-    contract.ends_on = days(-900).date()
+    contract.created_at, contract.ends_on = days(-1000), days(-900).date()
     assert "has ended" in browser.get("site.desk").text
     assert "it has ended" in browser.get("initiatives.manage", slug=lead.initiative.slug).text
     for row, field, value in (

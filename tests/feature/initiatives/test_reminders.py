@@ -145,3 +145,16 @@ def test_a_contract_that_is_entered_after_its_end_brings_no_letter(
         browser.fill("initiatives.add_contract", terms, id=partner.id)
     subject = "The contract with Berlin ended on 30 April 2026"
     assert written(TODAY + DAY) == [(lead.person.email, subject)]
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("last", [TODAY - DAY, TODAY])
+def test_a_contract_that_is_entered_after_its_end_is_on_no_desk(browser, make, at, lead, last):
+    at(NOW)
+    partner = make.InitiativePartner(initiative=lead.initiative, organisation=None, name="Berlin")
+    browser.sign_in(lead.person)
+    terms = {"title": "Licences", "starts_on": "2020-01-01", "ends_on": f"{last}"}
+    browser.fill("initiatives.add_contract", terms, id=partner.id)
+    at(NOW + DAY)
+    browser.sign_in(lead.person)
+    assert ("Berlin" in browser.get("site.desk").text) is (last == TODAY)
