@@ -47,7 +47,13 @@ UNITS = {
     ),
     "mill": re.compile(r"\b(?:mill|m(?:kr|nok|eur)\b)", re.IGNORECASE),
     "EUR": re.compile(r"€|\b[kmt]?euro?\b", re.IGNORECASE),
+    "NOK": re.compile(r"\b[kmt]?(?:nok|kr|kroner)\b", re.IGNORECASE),
+    "USD": re.compile(r"\$|\b[kmt]?usd\b", re.IGNORECASE),
+    "GBP": re.compile(r"£|\b[kmt]?gbp\b", re.IGNORECASE),
+    "SEK": re.compile(r"\b[kmt]?sek\b", re.IGNORECASE),
+    "DKK": re.compile(r"\b[kmt]?dkk\b", re.IGNORECASE),
 }
+SCALES = ("tusen", "mill")
 #: A title that says so of all sums: “Alle beløp i 1000 kr”.
 ALL_SUMS = re.compile(r"\b(?:beløp|tall|amounts|sums|figures) (?:er |are )?in? (.+)", re.IGNORECASE)
 #: What some programs write behind a day.
@@ -155,10 +161,21 @@ def find_units(cells: Sequence[str], order: Sequence[int]) -> set[str]:
 
 
 def in_order(cells: Sequence[str], order: Sequence[int], unit: str) -> Sequence[str]:
-    """Return the cells as we ask for them; a bare sum is in the unit that its heading names."""
-    company, day, amount, *others = (cells[at] for at in order)
-    bare = not any(letter.isalpha() for letter in amount)
-    return [company, day, f"{amount} {unit}".strip() if bare else amount, *others]
+    """Return the cells as we ask for them, with the scale and currency of the heading.
+
+    A sum keeps those that it names itself. Below several currencies a line has to name its own.
+    """
+    company, day, amount, currency, *others = (cells[at] for at in order)
+    scales = [each for each in unit.split() if each in SCALES]
+    codes = [each for each in unit.split() if each not in SCALES]
+    if not any(letter.isalpha() for letter in amount):
+        amount = " ".join([amount, *scales])
+    if codes and not named_currencies(amount):
+        if not currency:
+            currency = "/".join(codes)
+        elif named_currencies(currency) - set(codes):
+            amount = f"{amount} {codes[0]}"  # refused when it is read
+    return [company, day, amount, currency, *others]
 
 
 def order_columns(headings: Sequence[str]) -> Sequence[int]:

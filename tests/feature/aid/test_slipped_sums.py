@@ -83,3 +83,40 @@ def test_a_wrong_rate_of_an_earlier_day_is_corrected_and_audited(office, session
 def test_a_day_without_a_rate_has_none_to_correct(office, distance):
     page = enter_rate(office, "11,5", quoted_on=str(days(distance).date()), expect=422)
     assert "No rate is stored" in page.select_one("#quoted_on-error").text
+
+
+def paste_below(office, session, heading, cells, expect=302):
+    enter_rate(office, "11,5")
+    day = session.scalar(select(ExchangeRate.quoted_on))
+    lines = f"Bedrift;Dato;{heading};Valuta;Giver;Formål\nFjordlyd;{day};{cells};Fylket;Messe"
+    return office.fill("aid.enter_list", {"scheme": "small", "lines": lines}, expect=expect)
+
+
+@pytest.mark.parametrize(
+    ("heading", "cells", "currency"),
+    [
+        ("Beløp (EUR)", "50k;", "EUR"), ("Beløp (EUR)", "0,05 mill.;", "EUR"),
+        ("Beløp (EUR)", "kr 50 000;", "NOK"), ("Beløp (kr)", "€ 50 000;", "EUR"),
+        ("Beløp (NOK/EUR)", "50 000;NOK", "NOK"), ("Beløp (NOK/EUR)", "50 000;EUR", "EUR"),
+        ("Beløp (kr)", "50k;", "NOK"), ("Beløp (kr)", "50 000,-;", "NOK"),
+    ],
+)  # fmt: skip
+def test_a_sum_has_its_own_currency_or_its_headings(office, session, heading, cells, currency):
+    paste_below(office, session, heading, cells)
+    entry = session.scalars(select(AidEntry)).one()
+    assert (entry.amount, entry.currency) == (50_000_00, currency)
+
+
+@pytest.mark.parametrize(
+    ("heading", "cells", "reason"),
+    [
+        ("Amount (USD)", "50 000;", "“USD” is neither kroner nor euro"),
+        ("Beløp (TSEK)", "50;", "“SEK” is neither kroner nor euro"),
+        ("Beløp (NOK/EUR)", "50 000;", "“EUR/NOK” is neither kroner nor euro"),
+        ("Beløp (NOK)", "50 000;EUR", "has two currencies"),
+        ("Beløp (EUR)", "50 000;NOK", "has two currencies"),
+    ],
+)
+def test_a_heading_in_another_currency_stops_the_line(office, session, heading, cells, reason):
+    assert reason in paste_below(office, session, heading, cells, expect=422).text
+    assert not session.scalars(select(AidEntry)).all()
