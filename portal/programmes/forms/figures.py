@@ -11,6 +11,7 @@ from wtforms import BooleanField, EmailField, Field, SelectField
 from wtforms.validators import DataRequired
 
 from portal.core.addresses import email_address
+from portal.core.amounts import named_currencies, read_amount
 from portal.core.errors import Clash
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.models import CompanyFate, FigureRequest, FigureSource, FigureUnit
@@ -18,7 +19,7 @@ from portal.platform import throttle
 from portal.platform.language import localized_text, translate, translate_sentence
 from portal.programmes.presentation.figures import write_figure, write_number, write_source
 from portal.programmes.queries.figure_sheets import FigureSheet, SheetEntry
-from portal.programmes.rules.answers import NOT_A_NUMBER, NOT_AN_AMOUNT
+from portal.programmes.rules.answers import NOT_A_NUMBER, NOT_AN_AMOUNT, OTHER_CURRENCY
 from portal.programmes.rules.figure_times import OVER
 from portal.programmes.rules.figure_values import guess_meant, is_counted_whole, read_figure
 from portal.programmes.service.figure_answers import SubmittedAnswer, SubmittedFigure
@@ -72,15 +73,23 @@ class FigureField(DisplayValue, Trimmed):
         typed = " ".join(" ".join(valuelist).split())
         self.data = read_figure(typed, self.unit) if typed else None
         if typed and self.data is None:
-            wrong = NOT_AN_AMOUNT if self.unit is FigureUnit.MONEY else NOT_A_NUMBER
-            if read_figure(typed.lstrip("-−–"), self.unit) is not None:
-                wrong = BELOW_ZERO
-            raise ValueError(translate_sentence(Sentence(wrong, {"typed": typed})))
+            raise ValueError(translate_sentence(why_refused(typed, self.unit)))
         if self.data and self.whole and self.data % 100:
             below, self.data = self.data // 100, None
             raise ValueError(
                 translate_sentence(Sentence(NOT_WHOLE, {"below": below, "above": below + 1}))
             )
+
+
+def why_refused(typed: str, unit: FigureUnit) -> Sentence:
+    """Say why a text is no figure: its currency, its sign, or how it is written."""
+    is_money = unit is FigureUnit.MONEY
+    if is_money and named_currencies(typed) - {"NOK"}:
+        return Sentence(OTHER_CURRENCY, {"currency": "NOK", "typed": typed})
+    is_negative_amount = (read_amount(typed) or "").startswith("-")
+    if is_negative_amount or read_figure(typed.lstrip("-−–"), unit) is not None:
+        return Sentence(BELOW_ZERO, {"typed": typed})
+    return Sentence(NOT_AN_AMOUNT if is_money else NOT_A_NUMBER, {"typed": typed})
 
 
 def name_of(entry: SheetEntry) -> str:

@@ -121,3 +121,13 @@ def test_a_long_curve_keeps_its_start(app, session, make):
     with app.test_request_context():
         (curve,) = own_figures(db.session.get_one(Participation, id), actor=None).curves
     assert [point.value for point in curve.points] == [1, 4, 5, 6, 7, 8]
+
+
+def test_a_refused_amount_says_if_currency_or_sign_is_wrong(browser, link):
+    for typed, reason in (
+        ("EUR 50 000", "Write the amount in NOK"),
+        ("kr −5 000", "cannot be below 0"),
+        ("5000-6000", "Write an amount in figures"),
+    ):
+        page = browser.fill("figures.answer", {"figure_turnover": typed}, token=link, expect=422)
+        assert reason in page.text
