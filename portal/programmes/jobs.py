@@ -14,7 +14,7 @@ from portal.programmes.queries import applications as application_queries
 from portal.programmes.queries import figure_requests as figure_queries
 from portal.programmes.queries import milestones as milestone_queries
 from portal.programmes.queries import offers as offer_queries
-from portal.programmes.queries import register_lookups
+from portal.programmes.queries import owed_figures, register_lookups
 from portal.programmes.queries import reviews as review_queries
 from portal.programmes.service import (
     applications,
@@ -138,8 +138,8 @@ def remind_of_figures() -> None:
     """Remind companies of their figures, and cohort managers of who answers no reminder."""
     now = clock.now()
     with transaction(writing=False):
-        due = figure_queries.requests_to_remind(now=now)
-        silent = figure_queries.requests_to_call(now=now)
+        due = owed_figures.requests_to_remind(now=now)
+        silent = owed_figures.requests_to_call(now=now)
     find = figure_queries.any_request
     jobs.for_each_of(
         (due, lambda id: figure_requests.remind(find(id), now=now)),

@@ -38,7 +38,6 @@ from portal.programmes.queries.desk import (
     select_ending_offers,
     select_ties_to_judge,
 )
-from portal.programmes.queries.figure_requests import select_own_requests, select_unread_figures
 from portal.programmes.queries.mentor_sessions import select_sessions_on_desk
 from portal.programmes.queries.mentors_on_desk import (
     select_absent_mentors,
@@ -48,6 +47,7 @@ from portal.programmes.queries.mentors_on_desk import (
 )
 from portal.programmes.queries.messages import select_waiting_messages
 from portal.programmes.queries.milestones import select_milestones_on_desk
+from portal.programmes.queries.owed_figures import select_own_requests, select_unread_figures
 from portal.programmes.queries.reviews import select_owed_reviews
 from portal.programmes.queries.support import (
     select_agreements_to_sign,

@@ -41,7 +41,8 @@ from portal.programmes.queries import programmes
 from portal.programmes.queries.calls import applicants_without_reader
 from portal.programmes.queries.cohort_sessions import companies_without_reader, open_sessions
 from portal.programmes.queries.cohorts import lock_cohort
-from portal.programmes.queries.figure_requests import UNANSWERED, is_past
+from portal.programmes.queries.figure_requests import UNANSWERED
+from portal.programmes.queries.owed_figures import is_owed
 from portal.programmes.rules.cohorts import EDITABLE, PRESENT, is_for_the_record
 
 #: How a company's part in a cohort ends.
@@ -144,7 +145,7 @@ def companies(cohort: Cohort) -> Sequence[ResultRow]:
     achieved = theirs.where(Milestone.state == MilestoneState.ACHIEVED)
     others = theirs.where(Milestone.state.not_in((MilestoneState.ACHIEVED, MilestoneState.DROPPED)))
     figures = exists().where(FigureRequest.participation_id == Participation.id)
-    owes = figures.where(is_one_of(FigureRequest.state, UNANSWERED), ~is_past())
+    owes = figures.where(is_owed())
     answered = figures.where(FigureRequest.state == FigureRequestState.ANSWERED)
     booked = exists().where(
         MentorSession.participation_id == Participation.id,

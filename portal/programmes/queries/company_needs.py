@@ -48,8 +48,9 @@ from portal.models.base import is_one_of
 from portal.models.programmes.cohorts import first_day_in_cohort
 from portal.platform import cluster
 from portal.programmes.audit_actions import FigureAction
-from portal.programmes.queries.figure_requests import UNANSWERED, is_past, select_ends
+from portal.programmes.queries.figure_requests import select_ends
 from portal.programmes.queries.mentors import counts_for_mentoring
+from portal.programmes.queries.owed_figures import is_owed
 from portal.programmes.rules.cohort_needs import SILENT_AFTER, Need, SignOfLife
 from portal.programmes.rules.cohorts import EDITABLE, PRESENT
 
@@ -102,8 +103,7 @@ def first_day_owed(*conditions: ColumnElement[bool]) -> ColumnElement[date]:
     """Return the first day by which a company owes figures."""
     owed = select(func.min(FigureRequest.due_on)).where(
         FigureRequest.participation_id == Participation.id,
-        is_one_of(FigureRequest.state, UNANSWERED),
-        ~is_past(),
+        is_owed(),
         *conditions,
     )
     return owed.correlate(Participation).scalar_subquery()

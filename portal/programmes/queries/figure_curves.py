@@ -20,7 +20,8 @@ from portal.models import (
     Participation,
 )
 from portal.programmes.presentation.figures import write_figure, write_month
-from portal.programmes.queries.figure_requests import UNANSWERED, is_past, own_token
+from portal.programmes.queries.figure_requests import UNANSWERED, own_token
+from portal.programmes.queries.owed_figures import is_owed
 from portal.programmes.queries.portfolio_scope import is_second_place, valid_or_null
 from portal.programmes.rules.portfolio import find_middle_half
 
@@ -96,11 +97,9 @@ def own_rows(place: Participation | Application) -> Sequence[OwnRow]:
         if isinstance(place, Participation)
         else FigureRequest.application_id
     )
-    is_owed = (FigureRequest.state == FigureRequestState.OPEN) & ~is_past()
-    waits = is_owed | (FigureRequest.state == FigureRequestState.RETURNED)
     valid = valid_or_null(FigureRequest)
     statement = (
-        select(FigureRequest, FigureValue, Figure, valid.label("valid"), waits.label("waits"))
+        select(FigureRequest, FigureValue, Figure, valid.label("valid"), is_owed().label("waits"))
         .outerjoin(FigureRequest.values)
         .outerjoin(FigureValue.figure)
         .where(key == place.id)

@@ -1,4 +1,4 @@
-"""What is looked up of requests for figures: who is to be asked, reminded, called."""
+"""What is looked up of requests for figures: who is to be asked, and for what."""
 
 import re
 from collections import defaultdict
@@ -16,7 +16,6 @@ from portal.core.errors import Missing, present
 from portal.extensions import db
 from portal.models import (
     Actor,
-    AnySelect,
     Application,
     AuditEvent,
     Call,
@@ -35,11 +34,8 @@ from portal.models import (
     Person,
     PersonState,
     PlannedFigure,
-    Reminder,
     ResultRow,
-    StaffRole,
 )
-from portal.models.base import is_one_of
 from portal.models.programmes.cohorts import never_began
 from portal.models.programmes.words import TURNED_DOWN
 from portal.platform import cluster, tokens
@@ -48,7 +44,6 @@ from portal.platform.cluster import today
 from portal.platform.organisations import is_affiliated, people_of, people_who_bind
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.queries.portfolio_scope import is_withdrawn
-from portal.programmes.queries.programmes import is_up_to
 from portal.programmes.rules import figure_times as times
 from portal.programmes.rules.figure_times import FigureTime, ParticipationPeriod
 
@@ -402,33 +397,8 @@ def find_due(
     return due[:AT_ONCE]
 
 
-def requests_to_remind(*, now: datetime) -> Sequence[UUID]:
-    """Return the requests whose last day is near or past and that nobody was reminded of."""
-    today = cluster.today(now=now)
-    over = FigureRequest.due_on <= today
-    rule = case(
-        *(
-            ((FigureRequest.state == state) & (over if late else ~over), name)
-            for (state, late), name in RULES.items()
-        )
-    )
-    is_reminded = exists().where(Reminder.subject_id == FigureRequest.id, Reminder.rule == rule)
-    statement = select(FigureRequest.id).where(
-        FigureRequest.state.in_(UNANSWERED),
-        FigureRequest.due_on <= today + times.REMINDED_BEFORE,
-        FigureRequest.due_on > today - times.SILENT_AFTER,
-        ~is_reminded,
-        ~is_past(),
-    )
-    in_order = statement.order_by(FigureRequest.due_on, FigureRequest.id).limit(AT_ONCE)
-    return db.session.scalars(in_order).all()
-
-
 def is_past() -> ColumnElement[bool]:
-    """Return what is true of a request after which its company was asked again.
-
-    The later request replaces it, unless it is that of the start.
-    """
+    """Return the condition that a later request follows one that is not of the start."""
     again = exists().where(
         (LaterRequest.participation_id == FigureRequest.participation_id)
         | (LaterRequest.application_id == FigureRequest.application_id),
@@ -436,65 +406,3 @@ def is_past() -> ColumnElement[bool]:
         ~is_withdrawn(LaterRequest),
     )
     return and_(FigureRequest.moment != FigureMoment.START, again)
-
-
-def requests_to_call(*, now: datetime) -> Sequence[UUID]:
-    """Return the requests that nobody answers of companies that have left their cohort.
-
-    Those that take part stand on the desk of whoever runs it. Requests that are more than nine
-    weeks overdue are left out.
-    """
-    silent_since = cluster.today(now=now) - times.SILENT_AFTER
-    is_reminded = exists().where(Reminder.subject_id == FigureRequest.id, Reminder.rule == CALL)
-    statement = (
-        select(FigureRequest.id)
-        .join(FigureRequest.participation)
-        .where(
-            FigureRequest.state.in_(UNANSWERED),
-            Participation.left_on.is_not(None),
-            ~is_past(),
-            FigureRequest.due_on.between(silent_since - 8 * times.SILENT_AFTER, silent_since),
-            ~is_reminded,
-        )
-    )
-    in_order = statement.order_by(FigureRequest.due_on, FigureRequest.id).limit(AT_ONCE)
-    return db.session.scalars(in_order).all()
-
-
-def select_unread_figures(actor: Actor, *, now: datetime) -> AnySelect | None:
-    """Select the cohorts of this person with answers that nobody has accepted or asked about."""
-    if not actor.works_on(StaffRole.PROGRAMMES):
-        return None
-    since = func.min(FigureRequest.answered_at)
-    return (
-        select(
-            Cohort.id, Cohort.name_en, Cohort.name_nb, since.label("since"),
-            func.count(FigureRequest.id).label("number"),
-            func.min(Organisation.display_name).label("display_name"),
-        )
-        .join(FigureRequest.participation)
-        .join(Participation.cohort)
-        .join(FigureRequest.organisation)
-        .where(is_up_to(actor, now=now))
-        .where(is_one_of(FigureRequest.state, [FigureRequestState.ANSWERED]))
-        .where(actor.is_outside(FigureRequest.organisation_id))
-        .group_by(Cohort.id, Cohort.name_en, Cohort.name_nb)
-        .order_by(since, Cohort.id)
-        .limit(5)
-    )  # fmt: skip
-
-
-def select_own_requests(actor: Actor, *, now: datetime) -> AnySelect | None:
-    """Select what this person's companies are asked for now, the newest first."""
-    if not actor.organisation_ids:
-        return None
-    statement = (
-        select(
-            FigureRequest.id, FigureRequest.as_of, FigureRequest.due_on, FigureRequest.moment,
-            Organisation.display_name,
-        )
-        .join(FigureRequest.organisation)
-        .where(FigureRequest.organisation_id.in_(actor.organisation_ids))
-        .where(FigureRequest.state.in_(UNANSWERED), ~is_past())
-    )  # fmt: skip
-    return statement.order_by(FigureRequest.as_of.desc(), FigureRequest.id).limit(5)

@@ -6,8 +6,7 @@ from functools import partial
 import pytest
 
 from portal.models import CompanyFate, FigureRequest, ParticipationState
-from portal.programmes.queries import figure_requests as queries
-from portal.programmes.queries import register_lookups
+from portal.programmes.queries import owed_figures, register_lookups
 from tests.feature.programmes.figures.request_steps import record
 from tests.feature.programmes.records import mails
 from tests.support.overlaps import meanwhile
@@ -27,7 +26,7 @@ def test_nothing_follows_a_letter_that_was_just_sent_again(
     again = partial(
         browser.press, "programmes.figure_request", "Send the letter again", id=figure_request.id
     )
-    with meanwhile(app, again, after=(queries, "requests_to_call")):
+    with meanwhile(app, again, after=(owed_figures, "requests_to_call")):
         run_jobs()
     assert [to for to, _subject in mails(session)[before:]] == [founder.email]
 

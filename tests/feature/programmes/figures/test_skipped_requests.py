@@ -74,3 +74,18 @@ def test_the_page_of_the_company_asks_for_nothing_replaced(browser, skipped, fou
         browser.sign_in(reader)
         page = browser.get("programmes.participation", id=skipped.participation_id)
         assert (button in page.text) is (kind != "replaced")
+
+
+@pytest.mark.both_databases
+def test_a_question_about_older_figures_is_followed_up(
+    browser, session, skipped, founder, team, run_jobs, later
+):
+    skipped.state, skipped.question = FigureRequestState.RETURNED, "So many?"
+    skipped.answered_at, skipped.due_on = days(-90), date(2026, 7, 3)
+    run_jobs()
+    assert len(mails(session)) == 1
+    browser.sign_in(founder)
+    assert "Tell a few figures" in browser.get("site.desk").text
+    later(2026, 7, 20)
+    browser.sign_in(team)
+    assert "owes figures" in browser.get("site.desk").text

@@ -1,0 +1,117 @@
+"""Figures that wait for somebody: whom to remind or call, and what stands on a desk."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, case, exists, func, select
+
+from portal.extensions import db
+from portal.models import (
+    Actor,
+    AnySelect,
+    Cohort,
+    FigureRequest,
+    FigureRequestState,
+    Organisation,
+    Participation,
+    Reminder,
+    StaffRole,
+)
+from portal.models.base import is_one_of
+from portal.platform import cluster
+from portal.programmes.queries.figure_requests import AT_ONCE, CALL, RULES, UNANSWERED, is_past
+from portal.programmes.queries.programmes import is_up_to
+from portal.programmes.rules import figure_times as times
+
+
+def is_owed() -> ColumnElement[bool]:
+    """Return the condition that a request waits for its company.
+
+    A later request replaces an open one, but no question of staff: until that is answered, the
+    figures that it is about do not count.
+    """
+    is_asked_back = FigureRequest.state == FigureRequestState.RETURNED
+    return is_one_of(FigureRequest.state, UNANSWERED) & (is_asked_back | ~is_past())
+
+
+def requests_to_remind(*, now: datetime) -> Sequence[UUID]:
+    """Return the requests whose last day is near or past and that nobody was reminded of."""
+    today = cluster.today(now=now)
+    over = FigureRequest.due_on <= today
+    rule = case(
+        *(
+            ((FigureRequest.state == state) & (over if late else ~over), name)
+            for (state, late), name in RULES.items()
+        )
+    )
+    is_reminded = exists().where(Reminder.subject_id == FigureRequest.id, Reminder.rule == rule)
+    statement = select(FigureRequest.id).where(
+        is_owed(),
+        FigureRequest.due_on <= today + times.REMINDED_BEFORE,
+        FigureRequest.due_on > today - times.SILENT_AFTER,
+        ~is_reminded,
+    )
+    in_order = statement.order_by(FigureRequest.due_on, FigureRequest.id).limit(AT_ONCE)
+    return db.session.scalars(in_order).all()
+
+
+def requests_to_call(*, now: datetime) -> Sequence[UUID]:
+    """Return the requests that nobody answers of companies that have left their cohort.
+
+    Those that take part stand on the desk of whoever runs it. Requests that are more than nine
+    weeks overdue are left out.
+    """
+    silent_since = cluster.today(now=now) - times.SILENT_AFTER
+    is_reminded = exists().where(Reminder.subject_id == FigureRequest.id, Reminder.rule == CALL)
+    statement = (
+        select(FigureRequest.id)
+        .join(FigureRequest.participation)
+        .where(
+            is_owed(),
+            Participation.left_on.is_not(None),
+            FigureRequest.due_on.between(silent_since - 8 * times.SILENT_AFTER, silent_since),
+            ~is_reminded,
+        )
+    )
+    in_order = statement.order_by(FigureRequest.due_on, FigureRequest.id).limit(AT_ONCE)
+    return db.session.scalars(in_order).all()
+
+
+def select_unread_figures(actor: Actor, *, now: datetime) -> AnySelect | None:
+    """Select the cohorts of this person with answers that nobody has accepted or asked about."""
+    if not actor.works_on(StaffRole.PROGRAMMES):
+        return None
+    since = func.min(FigureRequest.answered_at)
+    return (
+        select(
+            Cohort.id, Cohort.name_en, Cohort.name_nb, since.label("since"),
+            func.count(FigureRequest.id).label("number"),
+            func.min(Organisation.display_name).label("display_name"),
+        )
+        .join(FigureRequest.participation)
+        .join(Participation.cohort)
+        .join(FigureRequest.organisation)
+        .where(is_up_to(actor, now=now))
+        .where(is_one_of(FigureRequest.state, [FigureRequestState.ANSWERED]))
+        .where(actor.is_outside(FigureRequest.organisation_id))
+        .group_by(Cohort.id, Cohort.name_en, Cohort.name_nb)
+        .order_by(since, Cohort.id)
+        .limit(5)
+    )  # fmt: skip
+
+
+def select_own_requests(actor: Actor, *, now: datetime) -> AnySelect | None:
+    """Select what this person's companies are asked for now, the newest first."""
+    if not actor.organisation_ids:
+        return None
+    statement = (
+        select(
+            FigureRequest.id, FigureRequest.as_of, FigureRequest.due_on, FigureRequest.moment,
+            Organisation.display_name,
+        )
+        .join(FigureRequest.organisation)
+        .where(FigureRequest.organisation_id.in_(actor.organisation_ids))
+        .where(is_owed())
+    )  # fmt: skip
+    return statement.order_by(FigureRequest.as_of.desc(), FigureRequest.id).limit(5)
