@@ -44,11 +44,12 @@ def offer_times(stage: CallStage, series: InterviewSeries, *, actor: Actor, now:
         raise Mistake("starts_at", PAST)
     lock(stage)
     waiting = queries.waiting_applications(stage, now=now)
-    there = [time for time in queries.times(stage, actor=actor) if time.place == series.place]
+    place = series.place.casefold()
+    there = [time for time in queries.times(stage, actor=actor) if time.place.casefold() == place]
     for number in range(min(series.number, MOST_AT_ONCE)):
         starts_at = series.starts_at + timedelta(minutes=number * series.minutes)
-        if any(time.starts_at == starts_at for time in there):  # sent twice
-            continue
+        if any(time.starts_at == starts_at and time.minutes == series.minutes for time in there):
+            continue  # sent twice
         row = InterviewTime(
             stage_id=stage.id,
             starts_at=starts_at,

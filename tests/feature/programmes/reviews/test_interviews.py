@@ -146,3 +146,12 @@ def test_talks_in_one_place_do_not_overlap(browser, session, read, invited, cloc
     before = TIMES | {"starts_at": "2040-01-01T09:00"}
     browser.send("programmes.interview_times", before, id=read.stage.id)
     assert session.query(InterviewTime).count() == 6
+
+
+@pytest.mark.parametrize(
+    "change", [{"minutes": "60"}, {"starts_at": "2040-01-01T10:15", "place": "room 2"}]
+)
+def test_nearly_the_same_times_are_refused(browser, session, read, invited, change):
+    page = browser.send("programmes.interview_times", TIMES | change, id=read.stage.id, expect=422)
+    assert "overlap the talk on" in page.text
+    assert session.query(InterviewTime).count() == 2
