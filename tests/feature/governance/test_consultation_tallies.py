@@ -132,6 +132,7 @@ def test_one_that_has_opened_says_that_nobody_is_asked_yet(office, another_brows
     text = another_browser.get("governance.consultation", id=id).text
     assert (waits in text, advice in text) == (True, False)
     assert advice in office.get("governance.consultation", id=id).text
+    assert "0 of 0" not in office.get("governance.consultation", id=id).text
     office.fill("governance.edit_consultation", id=id)
     assert waits not in office.get("governance.consultation", id=id).text
     assert "Answer for" in another_browser.get("governance.consultation", id=id).text
