@@ -25,6 +25,7 @@ CURRENCIES = {
     "NOK": re.compile(r"nok|kr", re.IGNORECASE),
     "EUR": re.compile(r"€|eur", re.IGNORECASE),
 }
+FOREIGN_CURRENCY = re.compile(r"[€$£]|eur|usd|dollar|gbp|sek|dkk", re.IGNORECASE)
 WITH_EURO = re.compile(r"(?:€|euro?)?(?P<number>.*?)(?:€|euro?)?", re.IGNORECASE)
 #: By the first letter of their names: how many they are, and what decimals they leave room for.
 SCALES = {"m": (1_000_000, 6), "t": (1_000, 5), "k": (1_000, 5)}
@@ -66,6 +67,11 @@ def read_amount(text: str) -> str | None:
 def named_currencies(text: str) -> set[str]:
     """Return the currencies that an amount brings along, of kroner and euro."""
     return {code for code, name in CURRENCIES.items() if name.search(text)}
+
+
+def names_foreign_currency(text: str) -> bool:
+    """Say whether an amount names a common currency other than Norwegian kroner."""
+    return FOREIGN_CURRENCY.search(text) is not None
 
 
 def without_euro(text: str) -> str:

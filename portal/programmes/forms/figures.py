@@ -11,7 +11,7 @@ from wtforms import BooleanField, EmailField, Field, SelectField
 from wtforms.validators import DataRequired
 
 from portal.core.addresses import email_address
-from portal.core.amounts import named_currencies, read_amount
+from portal.core.amounts import names_foreign_currency, read_amount
 from portal.core.errors import Clash
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.models import CompanyFate, FigureRequest, FigureSource, FigureUnit
@@ -84,7 +84,7 @@ class FigureField(DisplayValue, Trimmed):
 def why_refused(typed: str, unit: FigureUnit) -> Sentence:
     """Say why a text is no figure: its currency, its sign, or how it is written."""
     is_money = unit is FigureUnit.MONEY
-    if is_money and named_currencies(typed) - {"NOK"}:
+    if is_money and names_foreign_currency(typed):
         return Sentence(OTHER_CURRENCY, {"currency": "NOK", "typed": typed})
     is_negative_amount = (read_amount(typed) or "").startswith("-")
     if is_negative_amount or read_figure(typed.lstrip("-−–"), unit) is not None:

@@ -126,6 +126,8 @@ def test_a_long_curve_keeps_its_start(app, session, make):
 def test_a_refused_amount_says_if_currency_or_sign_is_wrong(browser, link):
     for typed, reason in (
         ("EUR 50 000", "Write the amount in NOK"),
+        ("$50,000", "Write the amount in NOK"),
+        ("50 000 sek", "Write the amount in NOK"),
         ("kr −5 000", "cannot be below 0"),
         ("5000-6000", "Write an amount in figures"),
     ):
