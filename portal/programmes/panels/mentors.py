@@ -14,6 +14,7 @@ from portal.web.panels import AdminEntry, Line, Panel
 CONFIRM = (N_("Did you meet %(other)s?"), N_("Say whether it took place. It takes one press."))
 MEET = (N_("Time with %(other)s"), N_("What about: %(topic)s"))
 MEET_ABOUT_NOTHING = (N_("Time with %(other)s"), N_("Mentor and company talk."))
+UNDER_WAY = N_("Under way: %(title)s")
 UNCONFIRMED = (
     N_("Did %(mentor)s meet the companies?"),
     N_("Hours that a side has not confirmed: %(number)s. Ask them to say whether they met."),
@@ -55,8 +56,11 @@ def session_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     values = {"other": row.display_name if row.is_mentor else row.name, "topic": row.topic}
     over = not row.is_on_or_ahead
     title, why = CONFIRM if over else MEET if row.topic else MEET_ABOUT_NOTHING
+    heading = Sentence(title, values)
+    if not over and row.starts_at <= now:
+        heading = Sentence(UNDER_WAY, {"title": heading})
     return Line(
-        title=Sentence(title, values),
+        title=heading,
         why=Sentence(why, values),
         endpoint="mentors.session",
         values={"id": row.id},

@@ -37,6 +37,7 @@ def test_the_desk_asks_about_it_once_it_ends(browser, hour, founder, at, minutes
     text = browser.get("site.desk").main.text
     assert ("Time with Ola Berg" in text, "Did you meet" in text) == (is_on, not is_on)
     assert "closed" not in text
+    assert ("Under way: Time with Ola Berg" in text) is is_on
 
 
 def test_what_is_reported_early_is_over(browser, hour, ola, founder, at):
