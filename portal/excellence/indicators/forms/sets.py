@@ -155,7 +155,13 @@ class IndicatorForm(Edited, Form):
     minimum = HundredthsField(
         _("Official minimum"), description=_("Leave it empty while nobody knows it.")
     )
-    at_most = BooleanField(_("This limit is a maximum, not a minimum"))
+    at_most = BooleanField(
+        _("This limit is a maximum, not a minimum"),
+        description=_(
+            "Applies to the official limit, not to our own aim."
+            " Without a number above, the tick is not saved."
+        ),
+    )
     aim = HundredthsField(_("Our own aim"))
     units: ClassVar[Mapping[str, IndicatorUnit]] = {unit.value: unit for unit in IndicatorUnit}
 

@@ -263,3 +263,10 @@ def test_a_sheet_keeps_the_scale_and_pass_mark_that_were_entered(founded, sessio
     browser.fill("label.bring_set", words | {"seen": seen})
     official = session.scalars(select(IndicatorSet).where(IndicatorSet.official)).one()
     assert (official.most_points, official.pass_percent) == (5, 90)
+
+
+def test_the_tick_for_a_maximum_says_that_it_is_not_for_our_aim(browser, make):
+    indicator = make.Indicator()
+    browser.sign_in(make.staff("membership"))
+    page = browser.get("label.edit_indicator", id=indicator.id)
+    assert "not to our own aim" in page.select_one("label[for=at_most]").text
