@@ -166,3 +166,17 @@ def test_a_payment_that_was_cancelled_with_a_minus_can_be_entered_again(browser,
         paid = {"text": "Invoice 17", "spent_on": "2025-03-01", "amount": amount}
         browser.fill("programmes.expenses", paid, id=line.id, expect=status)
     assert "40,000 of" in browser.get("programmes.expenses", id=line.id).select_one(".lead").text
+
+
+def test_an_overspent_line_says_by_how_much(browser, make, session):
+    browser.sign_in(make.staff("programmes"))
+    budget = {"title": "Mentors", "year": "2025", "amount": "1000"}
+    browser.fill("programmes.budget", budget, id=make.Programme().id)
+    line = session.scalars(select(BudgetLine)).one()
+    pages = {"programmes.budget": line.programme_id, "programmes.expenses": line.id}
+    for amount, said in (("1000", []), ("250", ["NOK 250 over budget"])):
+        paid = {"text": "Invoice", "spent_on": "2025-03-01", "amount": amount}
+        browser.fill("programmes.expenses", paid, id=line.id)
+        for page, id in pages.items():
+            marks = browser.get(page, id=id).select("main .status")
+            assert [" ".join(each.text.split()) for each in marks] == said
