@@ -106,7 +106,11 @@ class InvoicesForm(Edited, InvoiceFields):
 class DraftForm(Edited, InvoiceFields):
     """The questions of an application. A draft may leave them empty."""
 
-    tier = SelectField(_("Kind of membership"), [InputRequired(_("Choose a kind."))])
+    tier = SelectField(
+        _("Kind of membership"),
+        [InputRequired(_("Choose a kind."))],
+        description=_("The prices are for a year and an organisation of your size, excluding VAT."),
+    )
     why = text_field(
         _("Why would you like to join?"),
         most=WHY,

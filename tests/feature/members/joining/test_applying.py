@@ -274,3 +274,14 @@ def test_a_kind_with_fewer_places_than_people_is_not_applied_for(
     page = browser.fill("members.send_joining", {"accepts": "y"}, id=row.id, expect=422)
     assert "for 2 people, and 3 belong" in page.main.text
     assert only(session).state is JoiningState.DRAFT
+
+
+def test_the_form_and_the_export_say_that_prices_exclude_vat(
+    browser, make, firm, founder, tier, staff
+):
+    row = make.MembershipApplication(organisation=firm, applicant=founder, tier=tier)
+    browser.sign_in(founder)
+    assert "excluding VAT" in browser.get("members.edit_joining", id=row.id).main.text
+    browser.sign_in(staff)
+    browser.get("members.export_joining", kind="csv")
+    assert "Price in kroner, excluding VAT" in browser.response.text
