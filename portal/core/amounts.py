@@ -26,7 +26,13 @@ CURRENCIES = {
     "EUR": re.compile(r"€|eur", re.IGNORECASE),
 }
 FOREIGN_CURRENCY = re.compile(r"[€$£]|eur|usd|dollar|gbp|sek|dkk", re.IGNORECASE)
-WITH_EURO = re.compile(r"(?:€|euro?)?(?P<number>.*?)(?:€|euro?)?", re.IGNORECASE)
+#: An amount with the sign or name of a foreign currency before or behind it.
+WITH_CURRENCY = {
+    code: re.compile(
+        rf"(?:(?P<minus>[-−–]?)\s*(?:{name}))?(?P<number>.*?)(?:{name})?", re.IGNORECASE
+    )
+    for code, name in (("EUR", "€|euro?"), ("USD", r"\$|usd"))
+}
 #: By the first letter of their names: how many they are, and what decimals they leave room for.
 SCALES = {"m": (1_000_000, 6), "t": (1_000, 5), "k": (1_000, 5)}
 
@@ -76,8 +82,14 @@ def names_foreign_currency(text: str) -> bool:
 
 def without_euro(text: str) -> str:
     """Return an amount without the sign or name of the euro."""
-    match = WITH_EURO.fullmatch(text.strip())
-    return match["number"].strip() if match else text
+    return without_currency(text, "EUR")
+
+
+def without_currency(text: str, currency: str) -> str:
+    """Return an amount without the sign or name of a foreign currency: -€500 is -500."""
+    pattern = WITH_CURRENCY.get(currency)
+    match = pattern.fullmatch(text.strip()) if pattern else None
+    return (match["minus"] or "") + match["number"].strip() if match else text
 
 
 def _is_plain(text: str, decimals: int) -> bool:

@@ -10,7 +10,7 @@ from datetime import date
 from email_validator import EmailNotValidError, validate_email
 
 from portal.core.addresses import email_address, web_address
-from portal.core.amounts import named_currencies, read_amount, read_number, without_euro
+from portal.core.amounts import named_currencies, read_amount, read_number, without_currency
 from portal.core.dates import read_day
 from portal.core.legible import legible
 from portal.models import Question, QuestionKind
@@ -91,7 +91,7 @@ def amount(text: str, currency: str) -> str:
     """Return an amount of money in plain figures. Else, or in another currency, what was typed."""
     if named_currencies(text) - {currency}:
         return text
-    return read_amount(without_euro(text)) or text
+    return read_amount(without_currency(text, currency)) or text
 
 
 def day(text: str) -> str:

@@ -341,3 +341,17 @@ def applied(state: str) -> SimpleNamespace:
         participation=None,
         published_decision=None,
     )
+
+
+@pytest.mark.parametrize("kind", ["amount", "number"])
+@pytest.mark.parametrize(
+    ("unit", "typed", "kept"),
+    [
+        ("USD", "USD 5000", "5000"), ("USD", "5 000 usd", "5000"), ("USD", "-$5,000", "-5000"),
+        ("EUR", "-€500", "-500"), ("EUR", "− EUR 500", "-500"), ("EUR", "€ -500", "-500"),
+        ("EUR", "-€-500", "-€-500"), ("EUR", "5€50", "5€50"), ("EUR", "$500", "$500"),
+        ("NOK", "USD 500", "USD 500"), ("USD", "€500", "€500"),
+    ],
+)  # fmt: skip
+def test_an_amount_may_name_the_currency_that_is_asked_for(kind, unit, typed, kept):
+    assert answer_values.read(make_question(kind=kind, unit=unit), typed) == kept
