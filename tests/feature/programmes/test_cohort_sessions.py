@@ -308,3 +308,11 @@ def test_a_session_from_lunch_to_lunch_is_shown_until_it_ends(
         text = browser.get(page, id=id).text
         assert "Lunch to lunch" in text
         assert "Over by now" not in text
+
+
+def test_the_page_of_a_session_says_when_it_ends(browser, session, team, cohort):
+    browser.sign_in(team)
+    browser.fill("programmes.plan_cohort_session", ANSWERS, id=cohort.id)
+    meeting = session.scalars(select(CohortSession)).one()
+    page = browser.get("programmes.cohort_session", id=meeting.id)
+    assert "09:00 to 10:30" in page.select_one(".lead").text
