@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
-from portal.core.wording import N_, Bilingual, InZone, Sentence
+from portal.core.wording import N_, Bilingual, InZone, Sentence, TimeSpan
 from portal.models import CohortSession, Person
 from portal.platform import language, mail
 from portal.platform.calendar import CalendarEntry, uid
@@ -18,11 +18,11 @@ WHERE = N_("Where: %(place)s")
 FOLLOWS = N_("The time comes with this letter, and your calendar follows it.")
 PLANNED: Words = (
     N_("“%(title)s” on %(when)s"),
-    (N_("“%(cohort)s” meets on %(when)s, for %(minutes)s minutes: “%(title)s”."), WHERE, FOLLOWS),
+    (N_("“%(cohort)s” meets on %(period)s: “%(title)s”."), WHERE, FOLLOWS),
 )
 CHANGED: Words = (
     N_("Changed: “%(title)s” on %(when)s"),
-    (N_("“%(title)s” is now on %(when)s, for %(minutes)s minutes."), WHERE, FOLLOWS),
+    (N_("“%(title)s” is now on %(period)s."), WHERE, FOLLOWS),
 )
 CANCELLED: Words = (
     N_("Cancelled: “%(title)s” on %(when)s"),
@@ -41,7 +41,9 @@ def letters(session: CohortSession, people: Iterable[Person], words: Words) -> S
         "title": session.title,
         "cohort": Bilingual.of(session.cohort, "name"),
         "when": InZone(session.starts_at, language.zone()),
-        "minutes": session.minutes,
+        "period": TimeSpan(
+            session.starts_at, session.starts_at + timedelta(minutes=session.minutes)
+        ),
         "place": session.place,
     }
     paragraphs = [text for text in words[1] if text != WHERE or session.place]

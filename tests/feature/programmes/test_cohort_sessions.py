@@ -316,3 +316,13 @@ def test_the_page_of_a_session_says_when_it_ends(browser, session, team, cohort)
     meeting = session.scalars(select(CohortSession)).one()
     page = browser.get("programmes.cohort_session", id=meeting.id)
     assert "09:00 to 10:30" in page.select_one(".lead").text
+
+
+def test_letters_about_a_session_say_when_it_ends(browser, session, team, cohort, place):
+    browser.sign_in(team)
+    browser.fill("programmes.plan_cohort_session", ANSWERS, id=cohort.id)
+    meeting = session.scalars(select(CohortSession)).one()
+    browser.fill("programmes.edit_cohort_session", {"minutes": "420"}, id=meeting.id)
+    said = " ".join(" ".join(session.scalars(select(OutgoingMail.text))).split())
+    assert "09:00 to 10:30" in said
+    assert "09:00 to 16:00" in said
