@@ -177,7 +177,7 @@ def promised_applications(cohort: Cohort) -> Sequence[ResultRow]:
         )
         .join(Application.call)
         .where(Call.cohort_id == cohort.id, Application.state.in_(PROMISED))
-        .order_by(Application.waiting_rank, Application.applicant_key, Application.id)
+        .order_by(Application.waiting_rank.nulls_first(), Application.applicant_key, Application.id)
     )  # fmt: skip
     return db.session.execute(statement).all()
 

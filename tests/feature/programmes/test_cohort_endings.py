@@ -472,3 +472,11 @@ def test_who_missed_one_milestone_of_two_is_not_proposed_as_a_graduate(
     page = browser.get("programmes.end_cohort", id=cohort.id, move="complete")
     assert page.select("[type=radio][value=graduates]")
     assert not page.select("[type=radio][checked]")
+
+
+@pytest.mark.both_databases
+def test_open_offers_stand_before_the_waiting_list(browser, make, team, cohort, call, offer):
+    waiting = applicant(make, call, ApplicationState.WAITLISTED, sent=True, waiting_rank=1)
+    browser.sign_in(team)
+    text = browser.get("programmes.end_cohort", id=cohort.id, move="complete").main.text
+    assert text.index(offer.application.applicant_name) < text.index(waiting.applicant_name)
