@@ -33,6 +33,7 @@ from portal.platform import cluster, language
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.newcomers import InvitedPerson
 from portal.web.forms.addresses import ADDRESS
+from portal.web.forms.choices import distinct_names
 from portal.web.forms.fields import (
     DayField,
     DisplayValue,
@@ -259,11 +260,19 @@ def principal_choices(seats: Sequence[BodySeat]) -> Iterator[SelectChoice]:
     terms = Counter(seat.person_id for seat in seats)
     twice = [seat for seat in seats if terms[seat.person_id] > 1]
     going_on = {(seat.person_id, following_seat(seat)) for seat in twice}
+    rows = []
     for seat in sorted(seats, key=lambda each: (each.starts_at, each.id)):
         name, first = seat.person.name, language.day_of(seat.starts_at, language.zone())
         later = gettext("%(name)s, from %(day)s", name=name, day=language.day(first))
         if (seat.person_id, seat) not in going_on:
-            yield SelectChoice(seat.id, later if first > today() else name)
+            rows.append((seat.id, later if first > today() else name, describe_seat(seat)))
+    return (SelectChoice(id, name) for id, name in distinct_names(rows).items())
+
+
+def describe_seat(seat: BodySeat) -> str:
+    """Give a seat's role and organisation; whoever leads a group may not see every address."""
+    role = language.translate(seat.role.label)
+    return f"{role} · {seat.organisation.display_name}" if seat.organisation else role
 
 
 class AppointForm(SuccessorForm):

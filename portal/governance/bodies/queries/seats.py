@@ -53,7 +53,8 @@ def not_over(*, now: datetime) -> ColumnElement[bool]:
 def open_seats(body: Body, *, now: datetime) -> Sequence[BodySeat]:
     """Return the seats of a body that are not over, whether they count or not."""
     rows = select(BodySeat).where(BodySeat.body_id == body.id, not_over(now=now))
-    return db.session.scalars(rows.options(joinedload(BodySeat.person))).all()
+    holders = (joinedload(BodySeat.person), joinedload(BodySeat.organisation))
+    return db.session.scalars(rows.options(*holders)).all()
 
 
 def people_to_write_to(body: Body, *, now: datetime) -> Sequence[Person]:

@@ -173,3 +173,13 @@ def test_the_office_is_warned_of_second_factors_before_it_makes_a_board(office, 
     assert warning in office.get("governance.edit_body", slug=slug).text
     office.fill("governance.edit_body", {"kind": "board"}, slug=slug)
     assert warning not in office.get("governance.edit_body", slug=slug).text
+
+
+def test_namesakes_to_stand_in_for_are_told_apart(office, make):
+    body, strime = make.Body(), make.Organisation(display_name="Strime")
+    make.BodySeat(body=body, person=make.Person(name="Liv"), role=SeatRole.CHAIR)
+    make.BodySeat(body=body, person=make.colleague(strime, name="Liv"), organisation=strime)
+    make.BodySeat(body=body, person=make.Person(name="Per"))
+    options = office.get("governance.appoint", slug=body.slug).select("#deputy_of_id option")
+    names = {each.text for each in options}
+    assert names == {"Nobody", "Liv, Chair", "Liv, Ordinary member · Strime", "Per"}
