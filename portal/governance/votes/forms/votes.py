@@ -15,6 +15,7 @@ from portal.governance.votes.queries import deputies as queries
 from portal.governance.votes.queries.electorate import VotingRight
 from portal.platform.auth.who import request_time
 from portal.web.forms.addresses import ADDRESS
+from portal.web.forms.choices import distinct_names
 from portal.web.forms.form import Form
 from portal.web.forms.ticks import TickField
 
@@ -71,9 +72,10 @@ class DeputyForm(Form):
         """Offer the colleagues who do not vote anyway."""
         form = cls()
         colleagues = queries.colleagues(right.organisation_id, now=request_time())
+        names = distinct_names([(row.id, row.name, row.email) for row in colleagues])
         form.colleague.choices = [
             SelectChoice("", _("Choose a colleague")),
-            *(SelectChoice(row.id, row.name) for row in colleagues),
+            *(SelectChoice(id, name) for id, name in names.items()),
         ]
         if not queries.allows_outside_deputies():
             del form.address

@@ -11,7 +11,6 @@ from portal.extensions import db
 from portal.governance.votes.queries.electorate import select_entitled
 from portal.models import (
     Affiliation,
-    AffiliationRole,
     Ballot,
     BallotDeputy,
     BallotEntitlement,
@@ -22,7 +21,7 @@ from portal.models import (
     PersonState,
 )
 from portal.platform.auth.roles import in_force
-from portal.platform.organisations import BINDING, people_of
+from portal.platform.organisations import BINDING, MOST_PEOPLE, select_affiliated
 
 
 def deputy(ballot_id: UUID, organisation_id: UUID) -> BallotDeputy | None:
@@ -95,11 +94,16 @@ def represents_any(person_id: UUID, *, voting_in: Ballot | None = None, now: dat
     return db.session.scalar(binding.limit(1)) is not None
 
 
-def colleagues(
-    organisation_id: UUID, *, now: datetime
-) -> Sequence[Row[UUID, str, AffiliationRole]]:
-    """Return the people of an organisation who do not vote for it anyway."""
-    return [row for row in people_of(organisation_id, now=now) if row.role not in BINDING]
+def colleagues(organisation_id: UUID, *, now: datetime) -> Sequence[Row[UUID, str, str]]:
+    """Return the people of an organisation who do not vote for it anyway.
+
+    Their addresses are for those who represent it, who see them whatever was chosen.
+    """
+    people = select_affiliated(organisation_id, now=now).where(
+        Person.state == PersonState.ACTIVE, Affiliation.role.not_in(BINDING)
+    )
+    columns = people.with_only_columns(Person.id, Person.name, Person.email)
+    return db.session.execute(columns.limit(MOST_PEOPLE)).all()
 
 
 def allows_outside_deputies() -> bool:

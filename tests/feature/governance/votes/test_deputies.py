@@ -175,3 +175,13 @@ def test_a_deputy_hears_the_new_day_of_a_secret_vote(browser, session, make, str
     letters = select(OutgoingMail.text).filter_by(recipient=cai.email).order_by(OutgoingMail.id)
     _first, second = session.scalars(letters)
     assert f"{day.day} {day:%B}" in " ".join(second.split())
+
+
+def test_namesakes_are_told_apart_for_who_names_the_deputy(browser, make, strime, cai, ballot):
+    other = make.colleague(strime, "member", name="Cai")
+    make.colleague(strime, "member", name="Dag")
+    page = browser.get("governance.name_deputy", id=ballot.id, slug="strime")
+    names = {each.text for each in page.select("#colleague option")[1:]}
+    assert names == {f"Cai, {cai.email}", f"Cai, {other.email}", "Dag"}
+    browser.sign_in(cai)
+    browser.get("governance.name_deputy", id=ballot.id, slug="strime", expect=403)
