@@ -212,14 +212,18 @@ def ask_back(request: FigureRequest, question: str, *, actor: Actor, now: dateti
 
 
 def waive_earlier(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
-    """Waive the company's earlier unanswered requests, except that of its start."""
+    """Waive the company's earlier unanswered requests, except that of its start.
+
+    A question of staff stays while the company can answer it: its figures count only then.
+    """
+    is_gone = request.fate in {*OVER, CompanyFate.UNREACHABLE}
     earlier = select(FigureRequest).where(
         FigureRequest.participation_id == request.participation_id
         if request.participation_id
         else FigureRequest.application_id == request.application_id,
         FigureRequest.as_of < request.as_of,
         FigureRequest.moment != FigureMoment.START,
-        FigureRequest.state.in_(queries.UNANSWERED),
+        FigureRequest.state.in_(queries.UNANSWERED if is_gone else [FigureRequestState.OPEN]),
     )
     for each in db.session.scalars(earlier.with_for_update()):
         waive(each, actor=actor, now=now)

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from portal.models import ApplicationState, FigureMoment, FigureRequestState
+from portal.models import ApplicationState, FigureMoment, FigureRequest, FigureRequestState
 from tests.factories import days
 from tests.feature.programmes.records import mails
 
@@ -89,3 +89,31 @@ def test_a_question_about_older_figures_is_followed_up(
     later(2026, 7, 20)
     browser.sign_in(team)
     assert "owes figures" in browser.get("site.desk").text
+
+
+@pytest.fixture
+def june(browser, session, quarterly_grants, answer_on, later, run_jobs, team):
+    """Staff asked back about June's grants, just before the company was asked about its end."""
+    answer_on((2026, 6, 3), {"figure_grants_raised": "500000"})
+    request = session.query(FigureRequest).filter_by(moment=FigureMoment.DURING).one()
+    later(2026, 8, 30)
+    browser.sign_in(team)
+    browser.fill("programmes.ask_back", {"question": "So much?"}, id=request.id)
+    later(2026, 9, 1)
+    run_jobs()
+    return request
+
+
+def test_a_later_answer_leaves_a_question_open(browser, june, answer_on, founder):
+    answer_on((2026, 9, 2), {"figure_employees": "3"})
+    assert june.state is FigureRequestState.RETURNED
+    browser.sign_in(founder)
+    assert "Tell a few figures" in browser.get("site.desk").text
+
+
+@pytest.mark.parametrize("fate", ["closed", "sold", "unreachable"])
+def test_no_question_waits_for_a_company_that_is_gone(browser, session, june, team, fate):
+    end = session.query(FigureRequest).filter_by(moment=FigureMoment.END).one()
+    browser.sign_in(team)
+    browser.fill("programmes.enter_figures", {"fate": fate, "source_note": "A call"}, id=end.id)
+    assert june.state is FigureRequestState.WAIVED
