@@ -56,6 +56,17 @@ TAKES_TIME = (MentorSession.state != SessionState.CANCELLED) & or_(
 )
 
 
+def is_recent(*, now: datetime) -> ColumnElement[bool]:
+    """Return the condition that a time took place lately, or that a side reported it lately."""
+    since = func.coalesce(
+        MentorSession.mentor_confirmed_at,
+        MentorSession.company_confirmed_at,
+        MentorSession.starts_at,
+    )
+    # The bound on the start lets the index leave out the years before.
+    return (MentorSession.starts_at > now - 2 * LOOK_BACK) & (since > now - LOOK_BACK)
+
+
 def is_on_or_ahead(*, now: datetime) -> ColumnElement[bool]:
     """Return the condition that a time is booked, and has neither ended nor been reported."""
     ends = extract("epoch", MentorSession.starts_at) + MentorSession.minutes * 60
@@ -181,9 +192,8 @@ def free_and_unconfirmed(
     unconfirmed = or_(
         MentorSession.mentor_confirmed_at.is_(None), MentorSession.company_confirmed_at.is_(None)
     )
-    is_recent = MentorSession.starts_at > now - LOOK_BACK
     counts = MentorSession.state == SessionState.HELD  # for the funder, however old it is
-    over = (MentorSession.starts_at <= now) & (is_recent | counts) & unconfirmed
+    over = (MentorSession.starts_at <= now) & (is_recent(now=now) | counts) & unconfirmed
     statement = select(MentorSession).where(
         MentorSession.mentor_id == mentor.id,
         or_(
@@ -307,7 +317,7 @@ def select_sessions_on_desk(actor: Actor, *, now: datetime) -> AnySelect:
     over = and_(
         MentorSession.state.in_((SessionState.BOOKED, *REPORTED)),
         MentorSession.starts_at <= now,
-        MentorSession.starts_at > now - LOOK_BACK,
+        is_recent(now=now),
         unconfirmed,
         ~DISPUTED,
     )

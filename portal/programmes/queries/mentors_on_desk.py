@@ -34,7 +34,7 @@ from portal.models import (
     StaffRole,
 )
 from portal.platform.cluster import today
-from portal.programmes.queries.mentor_sessions import DISPUTED, LOOK_BACK, REPORTED
+from portal.programmes.queries.mentor_sessions import DISPUTED, REPORTED, is_recent
 from portal.programmes.queries.mentors import GOES_ON, IS_MENTOR
 from portal.programmes.queries.programmes import is_up_to
 from portal.programmes.rules.mentors import DAYS_OF_A_MONTH
@@ -69,7 +69,7 @@ def select_unconfirmed_hours(actor: Actor, *, now: datetime) -> AnySelect | None
         .join(Participation.cohort)
         .where(is_up_to(actor, now=now), unconfirmed)
         .where(MentorSession.state.in_((SessionState.BOOKED, *REPORTED)))
-        .where(MentorSession.starts_at > now - LOOK_BACK)
+        .where(is_recent(now=now))
         .where(MentorSession.starts_at < now - ESCALATE_AFTER)
         .group_by(Mentor.id, Person.name)
         .order_by(since, Mentor.id)

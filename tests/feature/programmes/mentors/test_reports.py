@@ -318,3 +318,17 @@ def test_a_mentor_is_told_which_points_came_too_late(browser, another_browser, m
     browser.send("mentors.report", opened | more, id=met.id)
     assert (met.agreed, met.notes) == ("Call shops", "A good talk.")
     assert "not saved: Hire a seller" in browser.get("mentors.session", id=met.id).text
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("outcome", ["held", "company"])
+def test_a_late_report_waits_on_desks(browser, at, met, ola, founder, team, outcome):
+    met.starts_at = days(-59)
+    browser.sign_in(ola)
+    browser.fill("mentors.report", {"outcome": outcome}, id=met.id)
+    for day, waits in ((days(2), True), (days(61), False)):
+        at(day)
+        browser.sign_in(founder)
+        assert ("Did you meet Ola Berg?" in browser.get("site.desk").text) is waits
+        browser.sign_in(team)
+        assert bool(browser.get("site.desk").select(f"a[href*='{met.mentor_id}']")) is waits
