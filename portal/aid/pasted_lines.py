@@ -56,6 +56,10 @@ UNITS = {
 SCALES = ("tusen", "mill")
 #: A title that says so of all sums: “Alle beløp i 1000 kr”.
 ALL_SUMS = re.compile(r"\b(?:beløp|tall|amounts|sums|figures) (?:er |are )?in? (.+)", re.IGNORECASE)
+#: Kroner that a heading names without saying that all sums are in them.
+KRONER_IN_PASSING = re.compile(
+    r"\b(?:fra|from) (?:norske )?(?:nok|kr)|\b(?:annet|unless|otherwise)\b", re.IGNORECASE
+)
 #: What some programs write behind a day.
 MIDNIGHT = re.compile(r"[ T]00:00(:00)?\Z")
 #: A day first, with a year of two figures: 12.03.25, 12.mar.25. With dashes alone it may begin with
@@ -157,7 +161,8 @@ def find_units(cells: Sequence[str], order: Sequence[int]) -> set[str]:
         text = "".join(cells[order[SUM] : order[SUM] + 1])
     else:
         text = " ".join(ALL_SUMS.findall("".join(cells)))
-    return {unit for unit, pattern in UNITS.items() if pattern.search(text)}
+    units = {unit for unit, pattern in UNITS.items() if pattern.search(text)}
+    return units - {"NOK"} if KRONER_IN_PASSING.search(text) else units
 
 
 def in_order(cells: Sequence[str], order: Sequence[int], unit: str) -> Sequence[str]:

@@ -85,10 +85,11 @@ def test_a_day_without_a_rate_has_none_to_correct(office, distance):
     assert "No rate is stored" in page.select_one("#quoted_on-error").text
 
 
-def paste_below(office, session, heading, cells, expect=302):
+def paste_below(office, session, heading, cells, expect=302, title=""):
     enter_rate(office, "11,5")
     day = session.scalar(select(ExchangeRate.quoted_on))
     lines = f"Bedrift;Dato;{heading};Valuta;Giver;Formål\nFjordlyd;{day};{cells};Fylket;Messe"
+    lines = f"{title}\n{lines}"
     return office.fill("aid.enter_list", {"scheme": "small", "lines": lines}, expect=expect)
 
 
@@ -120,3 +121,23 @@ def test_a_sum_has_its_own_currency_or_its_headings(office, session, heading, ce
 def test_a_heading_in_another_currency_stops_the_line(office, session, heading, cells, reason):
     assert reason in paste_below(office, session, heading, cells, expect=422).text
     assert not session.scalars(select(AidEntry)).all()
+
+
+@pytest.mark.parametrize(
+    ("title", "heading", "cells", "currency"),
+    [
+        ("Alle beløp i NOK der ikke annet er oppgitt", "Beløp", "50 000;EUR", "EUR"),
+        ("Alle beløp i NOK der ikke annet er oppgitt", "Beløp", "50 000;", "NOK"),
+        ("", "Amount (NOK unless stated)", "50 000;euro", "EUR"),
+        ("Beløp i euro, omregnet fra NOK", "Beløp", "50 000;", "EUR"),
+    ],
+)
+def test_kroner_named_in_passing_bind_no_line(office, session, title, heading, cells, currency):
+    paste_below(office, session, heading, cells, title=title)
+    entry = session.scalars(select(AidEntry)).one()
+    assert (entry.amount, entry.currency) == (50_000_00, currency)
+
+
+def test_sums_converted_to_euro_are_not_entered_as_kroner(office, session):
+    page = paste_below(office, session, "Beløp i euro (omregnet fra NOK)", "50 000;NOK", 422)
+    assert "has two currencies" in page.text
