@@ -176,10 +176,10 @@ def in_order(cells: Sequence[str], order: Sequence[int], unit: str) -> Sequence[
     if not any(letter.isalpha() for letter in amount):
         amount = " ".join([amount, *scales])
     if codes and not named_currencies(amount):
-        if not currency:
+        if not currency or set(codes).isdisjoint(CURRENCIES):
             currency = "/".join(codes)
         elif named_currencies(currency) - set(codes):
-            amount = f"{amount} {codes[0]}"  # refused when it is read
+            amount = f"{codes[0]} {amount}"  # refused when it is read
     return [company, day, amount, currency, *others]
 
 

@@ -116,6 +116,8 @@ def test_a_sum_has_its_own_currency_or_its_headings(office, session, heading, ce
         ("Beløp (NOK/EUR)", "50 000;", "“EUR/NOK” is neither kroner nor euro"),
         ("Beløp (NOK)", "50 000;EUR", "has two currencies"),
         ("Beløp (EUR)", "50 000;NOK", "has two currencies"),
+        ("Beløp (kr)", "50k;EUR", "has two currencies"),
+        ("Amount (USD)", "50 000;NOK", "“USD” is neither kroner nor euro"),
     ],
 )
 def test_a_heading_in_another_currency_stops_the_line(office, session, heading, cells, reason):
