@@ -233,7 +233,7 @@ def has_no_aid() -> ColumnElement[bool]:
 
 
 def places_without_worth(*, today: date) -> Select[UUID]:
-    """Select the places that companies signed for and of which nobody entered what they are worth.
+    """Select the places that companies got and of which nobody entered what they are worth.
 
     Whoever came by an offer signed that; whoever was taken in has an agreement of its own.
     Whoever stayed to the end without signing it had the place all the same.
