@@ -75,7 +75,7 @@ def headings() -> list[str]:
         _("Sent"),
         _("Answer promised by"),
         _("Who looks after it"),
-        _("Price in kroner, excluding VAT"),
+        _("Price in kroner"),
     ]
 
 

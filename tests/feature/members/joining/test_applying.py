@@ -276,12 +276,7 @@ def test_a_kind_with_fewer_places_than_people_is_not_applied_for(
     assert only(session).state is JoiningState.DRAFT
 
 
-def test_the_form_and_the_export_say_that_prices_exclude_vat(
-    browser, make, firm, founder, tier, staff
-):
+def test_the_form_says_that_prices_exclude_vat(browser, make, firm, founder, tier):
     row = make.MembershipApplication(organisation=firm, applicant=founder, tier=tier)
     browser.sign_in(founder)
     assert "excluding VAT" in browser.get("members.edit_joining", id=row.id).main.text
-    browser.sign_in(staff)
-    browser.get("members.export_joining", kind="csv")
-    assert "Price in kroner, excluding VAT" in browser.response.text
