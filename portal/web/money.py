@@ -31,7 +31,7 @@ class KronerField(DisplayValue, Trimmed):
     @staticmethod
     def written(ore: int) -> str:
         """Return an amount as people write it."""
-        return f"{Decimal(ore) / 100:f}" if ore % 100 else str(ore // 100)
+        return f"{Decimal(ore) / 100:.2f}" if ore % 100 else str(ore // 100)
 
     def process_formdata(self, valuelist: Sequence[str]) -> None:
         """Read the amount. Raises ValueError for what is none, or may be two."""

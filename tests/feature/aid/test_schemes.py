@@ -214,3 +214,9 @@ def test_a_legal_basis_tells_who_changed_it_and_what_held_before(browser, make, 
     line = browser.get("aid.edit_scheme", id=scheme.id).select_one("#timeline li").text
     assert "ceiling EUR 300,000, years 3, days to register 20." in " ".join(line.split())
     assert staff.name in line
+
+
+def test_a_stored_amount_shows_both_its_decimals(browser, make, staff):
+    browser.sign_in(staff)
+    page = browser.get("aid.edit_scheme", id=make.AidScheme(ceiling=40_000_50).id)
+    assert page.select_one("#ceiling")["value"] == "40000.50"
