@@ -35,10 +35,9 @@ def select_events(state: EventState, *, actor: Actor | None = None) -> Select[Ev
     return query.options(defer(Event.text_en), defer(Event.text_nb))
 
 
-def coming_events(*, now: datetime) -> Select[Event]:
+def coming_events(*, now: datetime, state: EventState = EventState.PUBLISHED) -> Select[Event]:
     """Select the events that are on or to come."""
-    published = select_events(EventState.PUBLISHED)
-    return published.where(Event.starts_at > now - rules.LONGEST, Event.ends_at > now)
+    return select_events(state).where(Event.starts_at > now - rules.LONGEST, Event.ends_at > now)
 
 
 def coming_page(mark: str | None, *, now: datetime) -> PageOfRows:
@@ -60,7 +59,7 @@ def past_page(mark: str | None, *, now: datetime) -> PageOfRows:
 
 def cancelled_events(*, now: datetime) -> Sequence[Event]:
     """Return the events that were cancelled and would be on or to come."""
-    query = select_events(EventState.CANCELLED).where(Event.ends_at > now)
+    query = coming_events(now=now, state=EventState.CANCELLED)
     return db.session.scalars(query.order_by(Event.starts_at, Event.id).limit(10)).all()
 
 
