@@ -3,6 +3,7 @@
 from contextlib import closing
 from sqlite3 import connect
 
+from portal.platform import sqlite
 from tests.bench import governance
 from tests.support.statements import recorded_statements
 
@@ -28,6 +29,7 @@ def replayed(file, statements):
     """Return how SQLite finds the rows of statements, and in how many thousand steps."""
     plans, thousands = [], []
     with closing(connect(file)) as connection:
+        sqlite.connect(connection, None)
         connection.set_progress_handler(lambda: thousands.append(1), 1000)
         for each in statements:
             if each.startswith(("SELECT", "WITH")):
