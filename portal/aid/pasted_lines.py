@@ -47,11 +47,13 @@ UNITS = {
     ),
     "mill": re.compile(r"\b(?:mill|m(?:kr|nok|eur)\b)", re.IGNORECASE),
     "EUR": re.compile(r"€|\b[kmt]?euro?\b", re.IGNORECASE),
-    "NOK": re.compile(r"\b[kmt]?(?:nok|kr|kroner)\b", re.IGNORECASE),
-    "USD": re.compile(r"\$|\b[kmt]?usd\b", re.IGNORECASE),
-    "GBP": re.compile(r"£|\b[kmt]?gbp\b", re.IGNORECASE),
-    "SEK": re.compile(r"\b[kmt]?sek\b", re.IGNORECASE),
-    "DKK": re.compile(r"\b[kmt]?dkk\b", re.IGNORECASE),
+    # Kroner are Norwegian unless the word before makes them Swedish or Danish.
+    "NOK": re.compile(r"\b[kmt]?nok\b|(?<!nske )(?<!ish )\b[kmt]?kr(?:oner)?\b", re.IGNORECASE),
+    "USD": re.compile(r"\$|\b[kmt]?usd\b|dollar", re.IGNORECASE),
+    "GBP": re.compile(r"£|\b[kmt]?gbp\b|\bpo?unds?\b", re.IGNORECASE),
+    "SEK": re.compile(r"\b[kmt]?sek\b|svenske kr|swedish kr", re.IGNORECASE),
+    "DKK": re.compile(r"\b[kmt]?dkk\b|danske kr|danish kr", re.IGNORECASE),
+    "CHF": re.compile(r"\b[kmt]?chf\b", re.IGNORECASE),
 }
 SCALES = ("tusen", "mill")
 #: A title that says so of all sums: “Alle beløp i 1000 kr”.

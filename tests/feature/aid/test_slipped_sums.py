@@ -100,6 +100,7 @@ def paste_below(office, session, heading, cells, expect=302, title=""):
         ("Beløp (EUR)", "kr 50 000;", "NOK"), ("Beløp (kr)", "€ 50 000;", "EUR"),
         ("Beløp (NOK/EUR)", "50 000;NOK", "NOK"), ("Beløp (NOK/EUR)", "50 000;EUR", "EUR"),
         ("Beløp (kr)", "50k;", "NOK"), ("Beløp (kr)", "50 000,-;", "NOK"),
+        ("Beløp i norske kroner", "50 000;", "NOK"),
     ],
 )  # fmt: skip
 def test_a_sum_has_its_own_currency_or_its_headings(office, session, heading, cells, currency):
@@ -112,6 +113,11 @@ def test_a_sum_has_its_own_currency_or_its_headings(office, session, heading, ce
     ("heading", "cells", "reason"),
     [
         ("Amount (USD)", "50 000;", "“USD” is neither kroner nor euro"),
+        ("Beløp (svenske kroner)", "50 000;", "“SEK” is neither kroner nor euro"),
+        ("Amount (Danish kroner)", "50 000;", "“DKK” is neither kroner nor euro"),
+        ("Beløp i dollar", "50 000;", "“USD” is neither kroner nor euro"),
+        ("Beløp i pund", "50 000;", "“GBP” is neither kroner nor euro"),
+        ("Amount (CHF)", "50 000;", "“CHF” is neither kroner nor euro"),
         ("Beløp (TSEK)", "50;", "“SEK” is neither kroner nor euro"),
         ("Beløp (NOK/EUR)", "50 000;", "“EUR/NOK” is neither kroner nor euro"),
         ("Beløp (NOK)", "50 000;EUR", "has two currencies"),
