@@ -26,7 +26,6 @@ from portal.governance.desk_query import DeskLineKind, DeskQuery, DeskRow, colum
 from portal.governance.meetings import policy
 from portal.governance.meetings.queries.approval import IS_DISPUTED
 from portal.governance.meetings.queries.calendars import is_called
-from portal.governance.meetings.queries.meetings import ends_after
 from portal.governance.meetings.rules import SILENCE
 from portal.models import (
     Actor,
@@ -238,7 +237,7 @@ def meetings_under_way(*, actor: Actor, now: datetime) -> DeskQuery | None:
         BodyMeeting.body_id.not_in(led_by(actor)),
         BodyMeeting.state.in_((BodyMeetingState.CALLED, BodyMeetingState.HELD)),
         BodyMeeting.starts_at.between(now - LONGEST, now),
-        ends_after(now),
+        BodyMeeting.ends_after(now),
     )
 
 

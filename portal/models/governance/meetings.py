@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from typing import Any
 from uuid import UUID
 
@@ -41,9 +41,10 @@ from portal.models.governance.words import (
 from portal.models.members.organisations import Organisation
 from portal.models.members.people import Person
 from portal.models.members.words import StaffRole
+from portal.models.scheduled import Scheduled
 
 
-class BodyMeeting(Row):
+class BodyMeeting(Scheduled, Row):
     """A meeting of a body. Calendars ask when it `changed_at` last.
 
     `short_notice` says why it was called later than the body asks for; `called_elsewhere` how and
@@ -68,8 +69,6 @@ class BodyMeeting(Row):
 
     body_id: Mapped[UUID] = mapped_column(ForeignKey("body.id"))
     title: Mapped[str]
-    starts_at: Mapped[datetime]
-    minutes: Mapped[int]
     place: Mapped[str] = mapped_column(default="")
     link: Mapped[str] = mapped_column(default="")
     state: Mapped[BodyMeetingState] = mapped_column(default=BodyMeetingState.PLANNED)
@@ -89,11 +88,6 @@ class BodyMeeting(Row):
     items: Mapped[list[AgendaItem]] = relationship(
         back_populates="meeting", order_by="AgendaItem.position"
     )
-
-    @property
-    def ends_at(self) -> datetime:
-        """When it is over."""
-        return self.starts_at + timedelta(minutes=self.minutes)
 
     @property
     def quorum_percent(self) -> int:

@@ -16,6 +16,7 @@ from portal.models.programmes.calls import Cohort
 from portal.models.programmes.cohort_words import StartRule
 from portal.models.programmes.cohorts import Participation
 from portal.models.programmes.words import LEFT_STATES
+from portal.models.scheduled import Scheduled
 
 
 class MilestoneTemplate(Row):
@@ -58,7 +59,7 @@ class StartCheck(Row):
     requirement: Mapped[StartRequirement] = relationship()
 
 
-class CohortSession(Row):
+class CohortSession(Scheduled, Row):
     """A time at which a whole cohort meets. Who came is ticked since `attendance_at`.
 
     `changed_at` is when it last moved, was reworded or cancelled: calendars ask for it.
@@ -74,8 +75,6 @@ class CohortSession(Row):
     title: Mapped[str]
     text: Mapped[str] = mapped_column(default="")
     place: Mapped[str] = mapped_column(default="")
-    starts_at: Mapped[datetime]
-    minutes: Mapped[int]
     changed_at: Mapped[datetime] = mapped_column(default=clock.now)
     cancelled_at: Mapped[datetime | None]
     attendance_at: Mapped[datetime | None]

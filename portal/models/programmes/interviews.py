@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import datetime, timedelta
 from uuid import UUID
 
 from sqlalchemy import CheckConstraint, ForeignKey, Index, Select, select
@@ -14,9 +13,10 @@ from portal.models.members.words import StaffRole
 from portal.models.programmes.applications import Application
 from portal.models.programmes.conflicts import select_conflicted_applications
 from portal.models.programmes.stages import CallStage
+from portal.models.scheduled import Scheduled
 
 
-class InterviewTime(Row):
+class InterviewTime(Scheduled, Row):
     """A time for a talk, free until an applicant of its stage takes it."""
 
     __tablename__ = "interview_time"
@@ -27,18 +27,11 @@ class InterviewTime(Row):
     )
 
     stage_id: Mapped[UUID] = mapped_column(ForeignKey("call_stage.id"))
-    starts_at: Mapped[datetime]
-    minutes: Mapped[int]
     place: Mapped[str] = mapped_column(default="")
     application_id: Mapped[UUID | None] = mapped_column(ForeignKey("application.id"))
 
     stage: Mapped[CallStage] = relationship()
     application: Mapped[Application | None] = relationship()
-
-    @property
-    def ends_at(self) -> datetime:
-        """When the talk is over."""
-        return self.starts_at + timedelta(minutes=self.minutes)
 
     @classmethod
     def visible_to(cls, actor: Actor) -> Select[InterviewTime]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from uuid import UUID
 
 from sqlalchemy import (
@@ -27,6 +27,7 @@ from portal.models.members.people import Person
 from portal.models.members.words import Service, StaffRole
 from portal.models.programmes.cohort_words import SessionSide, SessionState, SessionWord
 from portal.models.programmes.cohorts import Participation
+from portal.models.scheduled import Scheduled
 
 GOING_ON = text("ended_on IS NULL")
 
@@ -153,7 +154,7 @@ def word_of(side: SessionSide) -> Enum:
     )
 
 
-class MentorSession(Row):
+class MentorSession(Scheduled, Row):
     """A time with a mentor: an office hour that is free until a company books it, or their own.
 
     A booked time that was an office hour is open to others when a company cancels it, unless it
@@ -181,8 +182,6 @@ class MentorSession(Row):
 
     mentor_id: Mapped[UUID] = mapped_column(ForeignKey("mentor.id"))
     participation_id: Mapped[UUID | None] = mapped_column(ForeignKey("participation.id"))
-    starts_at: Mapped[datetime]
-    minutes: Mapped[int]
     place: Mapped[str] = mapped_column(default="")
     state: Mapped[SessionState]
     is_office_hour: Mapped[bool] = mapped_column(default=False)
@@ -203,11 +202,6 @@ class MentorSession(Row):
 
     mentor: Mapped[Mentor] = relationship()
     participation: Mapped[Participation | None] = relationship()
-
-    @property
-    def ends_at(self) -> datetime:
-        """When it is over."""
-        return self.starts_at + timedelta(minutes=self.minutes)
 
     @property
     def can_reopen(self) -> bool:

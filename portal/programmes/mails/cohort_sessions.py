@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from datetime import timedelta
 
 from portal.core.wording import N_, Bilingual, InZone, Sentence, TimeSpan
 from portal.models import CohortSession, Person
@@ -41,9 +40,7 @@ def letters(session: CohortSession, people: Iterable[Person], words: Words) -> S
         "title": session.title,
         "cohort": Bilingual.of(session.cohort, "name"),
         "when": InZone(session.starts_at, language.zone()),
-        "period": TimeSpan(
-            session.starts_at, session.starts_at + timedelta(minutes=session.minutes)
-        ),
+        "period": TimeSpan(session.starts_at, session.ends_at),
         "place": session.place,
     }
     paragraphs = [text for text in words[1] if text != WHERE or session.place]
@@ -91,7 +88,7 @@ def calendar_entry(session: CohortSession) -> CalendarEntry:
         uid=uid("cohort-session", session.id),
         title=title,
         starts_at=session.starts_at,
-        ends_at=session.starts_at + timedelta(minutes=session.minutes),
+        ends_at=session.ends_at,
         place=session.place,
         text=f"{plain_text(session.text)}\n\n{url}".strip(),
         url=url,

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import exists, extract, func, or_, select
+from sqlalchemy import exists, func, or_, select
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
@@ -63,11 +63,10 @@ def companies_without_reader(cohort: Cohort, *, now: datetime) -> Sequence[str]:
 
 def coming_sessions(cohort: Cohort, *, now: datetime, most: int = NEXT) -> Sequence[CohortSession]:
     """Return the sessions of a cohort that are on or next, for whoever may see the cohort."""
-    ends = extract("epoch", CohortSession.starts_at) + CohortSession.minutes * 60
     statement = select(CohortSession).where(
         CohortSession.cohort_id == cohort.id,
         CohortSession.cancelled_at.is_(None),
-        or_(CohortSession.starts_at > now - timedelta(hours=12), ends > now.timestamp()),
+        or_(CohortSession.starts_at > now - timedelta(hours=12), CohortSession.ends_after(now)),
     )
     in_order = statement.order_by(CohortSession.starts_at, CohortSession.id)
     return db.session.scalars(in_order.limit(most)).all()

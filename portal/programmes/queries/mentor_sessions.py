@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, and_, extract, func, or_, select
+from sqlalchemy import ColumnElement, Select, and_, func, or_, select
 from sqlalchemy.orm import joinedload
 from sqlalchemy.orm.interfaces import ORMOption
 
@@ -69,11 +69,10 @@ def is_recent(*, now: datetime) -> ColumnElement[bool]:
 
 def is_on_or_ahead(*, now: datetime) -> ColumnElement[bool]:
     """Return the condition that a time is booked, and has neither ended nor been reported."""
-    ends = extract("epoch", MentorSession.starts_at) + MentorSession.minutes * 60
     return and_(
         MentorSession.state == SessionState.BOOKED,
         MentorSession.starts_at > now - LONGEST,
-        ends > now.timestamp(),
+        MentorSession.ends_after(now),
     )
 
 

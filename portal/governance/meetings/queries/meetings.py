@@ -12,7 +12,6 @@ from sqlalchemy import (
     ScalarSelect,
     Select,
     and_,
-    extract,
     false,
     func,
     or_,
@@ -146,16 +145,11 @@ def meetings(of: Body, mark: str | None, *, actor: Actor) -> PageOfRows:
                 LATEST_FIRST, mark)  # fmt: skip
 
 
-def ends_after(moment: datetime) -> ColumnElement[bool]:
-    """Return the condition for a meeting that is not over at a moment."""
-    return extract("epoch", BodyMeeting.starts_at) + BodyMeeting.minutes * 60 > moment.timestamp()
-
-
 def next_meeting(of: Body, *, actor: Actor, now: datetime) -> BodyMeeting | None:
     """Return the meeting of a body that comes next, is under way, or began within a day."""
     ahead = BodyMeeting.visible_to(actor).where(
         BodyMeeting.body_id == of.id,
-        or_(BodyMeeting.starts_at > now - timedelta(days=1), ends_after(now)),
+        or_(BodyMeeting.starts_at > now - timedelta(days=1), BodyMeeting.ends_after(now)),
         BodyMeeting.state.in_(NOT_HELD_YET),
     )
     return db.session.scalar(ahead.order_by(BodyMeeting.starts_at, BodyMeeting.id).limit(1))
