@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from portal.core.amounts import named_currencies, without_euro
+from portal.core.amounts import FOREIGN_CURRENCIES, named_currencies, without_euro
 from portal.core.dates import ASK, MONTH_FIRST, find_day_order, is_meant, read_day
 from portal.core.wording import N_, Sentence
 from portal.models import Organisation
@@ -46,14 +46,9 @@ UNITS = {
         r"\b1[ .,]?000\b|['’]000|\b(?:tusen|thousand|[kt](?:kr|nok|eur)\b)", re.IGNORECASE
     ),
     "mill": re.compile(r"\b(?:mill|m(?:kr|nok|eur)\b)", re.IGNORECASE),
-    "EUR": re.compile(r"€|\b[kmt]?euro?\b", re.IGNORECASE),
+    **FOREIGN_CURRENCIES,
     # Kroner are Norwegian unless the word before makes them Swedish or Danish.
     "NOK": re.compile(r"\b[kmt]?nok\b|(?<!nske )(?<!ish )\b[kmt]?kr(?:oner)?\b", re.IGNORECASE),
-    "USD": re.compile(r"\$|\b[kmt]?usd\b|dollar", re.IGNORECASE),
-    "GBP": re.compile(r"£|\b[kmt]?gbp\b|\bpo?unds?\b", re.IGNORECASE),
-    "SEK": re.compile(r"\b[kmt]?sek\b|svenske kr|swedish kr", re.IGNORECASE),
-    "DKK": re.compile(r"\b[kmt]?dkk\b|danske kr|danish kr", re.IGNORECASE),
-    "CHF": re.compile(r"\b[kmt]?chf\b", re.IGNORECASE),
 }
 SCALES = ("tusen", "mill")
 #: A title that says so of all sums: “Alle beløp i 1000 kr”.

@@ -25,7 +25,18 @@ CURRENCIES = {
     "NOK": re.compile(r"nok|kr", re.IGNORECASE),
     "EUR": re.compile(r"€|eur", re.IGNORECASE),
 }
-FOREIGN_CURRENCY = re.compile(r"[€$£]|eur|usd|dollar|gbp|sek|dkk", re.IGNORECASE)
+#: How common foreign currencies are named, also in thousands or millions: TEUR, MUSD.
+FOREIGN_CURRENCIES = {
+    code: re.compile(rf"(?<![a-z])[kmt]?{code}(?![a-z])|{other_names}", re.IGNORECASE)
+    for code, other_names in {
+        "EUR": r"€|euros?\b",
+        "USD": r"\$|dollar",
+        "GBP": r"£|\bpo?unds?\b",
+        "SEK": "svenske kr|swedish kr",
+        "DKK": "danske kr|danish kr",
+        "CHF": r"francs?\b",
+    }.items()
+}
 #: An amount with the sign or name of a foreign currency before or behind it.
 WITH_CURRENCY = {
     code: re.compile(
@@ -77,7 +88,7 @@ def named_currencies(text: str) -> set[str]:
 
 def names_foreign_currency(text: str) -> bool:
     """Say whether an amount names a common currency other than Norwegian kroner."""
-    return FOREIGN_CURRENCY.search(text) is not None
+    return any(name.search(text) for name in FOREIGN_CURRENCIES.values())
 
 
 def without_euro(text: str) -> str:
