@@ -1,6 +1,6 @@
 """What is asked about an initiative, its partners, contracts and people."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from typing import Any, Self
 
 from flask import request
@@ -217,7 +217,8 @@ class StoriesForm(Form):
         news = db.session.execute(queries.articles(actor=actor, now=now).limit(most + 1)).all()
         events = db.session.execute(queries.events(actor=actor).limit(most + 1)).all()
         form.more = max(len(news), len(events)) > most
-        form.articles.choices = story_choices(own_articles, news[:most], lambda row: row.title)
+        titles = {row.id: row.title for row in (*own_articles, *news[:most])}
+        form.articles.choices = [SelectChoice(id, title) for id, title in titles.items()]
         form.events.choices = event_choices([*own_events, *events[:most]])
         if not form.is_submitted():
             form.articles.data = [row.id for row in own_articles]
@@ -236,11 +237,3 @@ def event_choices(events: Sequence[ResultRow]) -> list[SelectChoice]:
         day = language.day_of(event.starts_at, event.zone)
         rows.append((event.id, language.localized_text(event, "title"), language.day(day)))
     return [SelectChoice(id, title) for id, title in distinct_names(rows).items()]
-
-
-def story_choices(
-    selected: Sequence[Any], newest: Sequence[Any], title: Callable[..., str]
-) -> list[SelectChoice]:
-    """Return what can be ticked: what is chosen already, then the newest."""
-    rows = {row.id: row for row in (*selected, *newest)}
-    return [SelectChoice(id, title(row)) for id, row in rows.items()]

@@ -129,9 +129,8 @@ def is_ticked(row: Row[UUID, str, float | None, str | None], cut: Cut, *, below:
     return row.id in cut.above
 
 
-def label_of(row: Row[UUID, str, float | None, str | None], cut: Cut, *, name: str = "") -> str:
+def label_of(row: Row[UUID, str, float | None, str | None], cut: Cut, *, name: str) -> str:
     """Name an application with its score, and say that it is tied at the line."""
-    name = name or row.applicant_name
     if row.score is None:
         return name
     values = {"applicant": name, "score": language.number(round(row.score, 2))}
