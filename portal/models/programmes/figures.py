@@ -108,6 +108,7 @@ class FigureRequest(Row):
     `question` is what staff ask back, and `reply` what the company writes about it.
     `asks_fate` is whether “Alive or sold” is asked; staff and registers can give a `fate` anyway.
     `withdrawn` says that it was last waived because its cause was undone.
+    `asked_again_at` is when staff last did so: no request made before that replaces this one.
     """
 
     __tablename__ = "figure_request"
@@ -166,6 +167,7 @@ class FigureRequest(Row):
     contact_email: Mapped[str] = mapped_column(default="")
     question: Mapped[str] = mapped_column(default="")
     reply: Mapped[str] = mapped_column(default="")
+    asked_again_at: Mapped[datetime | None]
     answered_at: Mapped[datetime | None]
     accepted_at: Mapped[datetime | None]
     accepted_by_id: Mapped[UUID | None] = mapped_column(ForeignKey("person.id"))

@@ -397,12 +397,19 @@ def find_due(
     return due[:AT_ONCE]
 
 
-def is_past() -> ColumnElement[bool]:
+def is_past(*of_later: ColumnElement[bool]) -> ColumnElement[bool]:
     """Return the condition that a later request follows one that is not of the start."""
     again = exists().where(
         (LaterRequest.participation_id == FigureRequest.participation_id)
         | (LaterRequest.application_id == FigureRequest.application_id),
         LaterRequest.as_of > FigureRequest.as_of,
         ~is_withdrawn(LaterRequest),
+        *of_later,
     )
     return and_(FigureRequest.moment != FigureMoment.START, again)
+
+
+def is_replaced() -> ColumnElement[bool]:
+    """Return the condition that a later request follows, and staff have not asked again since."""
+    asked_again_at = FigureRequest.asked_again_at
+    return is_past(asked_again_at.is_(None) | (LaterRequest.created_at > asked_again_at))

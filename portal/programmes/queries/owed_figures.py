@@ -20,7 +20,7 @@ from portal.models import (
 )
 from portal.models.base import is_one_of
 from portal.platform import cluster
-from portal.programmes.queries.figure_requests import AT_ONCE, CALL, RULES, UNANSWERED, is_past
+from portal.programmes.queries.figure_requests import AT_ONCE, CALL, RULES, UNANSWERED, is_replaced
 from portal.programmes.queries.programmes import is_up_to
 from portal.programmes.rules import figure_times as times
 
@@ -32,7 +32,7 @@ def is_owed() -> ColumnElement[bool]:
     figures that it is about do not count.
     """
     is_asked_back = FigureRequest.state == FigureRequestState.RETURNED
-    return is_one_of(FigureRequest.state, UNANSWERED) & (is_asked_back | ~is_past())
+    return is_one_of(FigureRequest.state, UNANSWERED) & (is_asked_back | ~is_replaced())
 
 
 def requests_to_remind(*, now: datetime) -> Sequence[UUID]:

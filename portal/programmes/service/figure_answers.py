@@ -30,6 +30,7 @@ from portal.programmes.audit_actions import FigureAction
 from portal.programmes.mails import figures as letters
 from portal.programmes.queries import figure_requests as queries
 from portal.programmes.queries.figure_sheets import next_amount
+from portal.programmes.queries.owed_figures import is_owed
 from portal.programmes.rules.figure_times import OVER, SILENT_AFTER, STILL_ASKED, without_consent
 from portal.programmes.service.figure_requests import (
     ask_again,
@@ -150,6 +151,7 @@ def ask_company(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
     lock_consent(request)
     was_over = request.fate in OVER
     ask_again(request, actor=actor, now=now)
+    request.asked_again_at = now
     for value in last_values(request.values).values():
         if value.source is FigureSource.STAFF and value.hundredths is not None:
             blank = FigureValue(
@@ -214,7 +216,7 @@ def ask_back(request: FigureRequest, question: str, *, actor: Actor, now: dateti
 def waive_earlier(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
     """Waive the company's earlier unanswered requests, except that of its start.
 
-    A question of staff stays while the company can answer it: its figures count only then.
+    What staff asked back about, or asked for again, stays while the company can answer it.
     """
     is_gone = request.fate in {*OVER, CompanyFate.UNREACHABLE}
     earlier = select(FigureRequest).where(
@@ -223,8 +225,10 @@ def waive_earlier(request: FigureRequest, *, actor: Actor, now: datetime) -> Non
         else FigureRequest.application_id == request.application_id,
         FigureRequest.as_of < request.as_of,
         FigureRequest.moment != FigureMoment.START,
-        FigureRequest.state.in_(queries.UNANSWERED if is_gone else [FigureRequestState.OPEN]),
+        FigureRequest.state.in_(queries.UNANSWERED),
     )
+    if not is_gone:
+        earlier = earlier.where(~is_owed())
     for each in db.session.scalars(earlier.with_for_update()):
         waive(each, actor=actor, now=now)
 

@@ -140,6 +140,7 @@ def make_request(
         months=due.months,
         as_of=due.as_of,
         due_on=today(now=now) + times.ANSWER_WITHIN,
+        created_at=now,
     )
 
 
@@ -197,6 +198,7 @@ def send_again(
     if is_repeat(key, request.id, now=now):
         return
     extend_deadline(request, today(now=now) + 2 * times.SILENT_AFTER)
+    request.asked_again_at = now
     record(FigureAction.SENT_AGAIN, request, actor=actor, now=now)
     is_question = request.state is FigureRequestState.RETURNED
     write_to_company(

@@ -15,7 +15,7 @@ def skipped(make, later, place):
     later(2026, 7, 1)
     make.FigureRequest(
         participation=place, moment=FigureMoment.DURING, months=6, as_of=date(2026, 6, 2),
-        state=FigureRequestState.ANSWERED, answered_at=days(-20),
+        state=FigureRequestState.ANSWERED, answered_at=days(-20), created_at=days(-29),
     )  # fmt: skip
     return make.FigureRequest(
         participation=place, moment=FigureMoment.DURING, months=3, as_of=date(2026, 3, 2),
@@ -117,3 +117,41 @@ def test_no_question_waits_for_a_company_that_is_gone(browser, session, june, te
     browser.sign_in(team)
     browser.fill("programmes.enter_figures", {"fate": fate, "source_note": "A call"}, id=end.id)
     assert june.state is FigureRequestState.WAIVED
+
+
+@pytest.fixture(params=["Ask again", "Send the letter again"])
+def asked_again(request, browser, skipped, later, team):
+    """Staff want March after all, though June was asked about since."""
+    if request.param == "Ask again":
+        skipped.state = FigureRequestState.WAIVED
+    later(2026, 7, 2)
+    browser.sign_in(team)
+    browser.press("programmes.figure_request", request.param, id=skipped.id)
+    return skipped
+
+
+@pytest.mark.both_databases
+def test_older_figures_that_staff_ask_for_again_are_followed_up(
+    browser, session, asked_again, founder, team, run_jobs, later
+):
+    browser.sign_in(founder)
+    assert "Tell a few figures" in browser.get("site.desk").text
+    before = len(mails(session))
+    later(2026, 7, asked_again.due_on.day - 1)
+    run_jobs()
+    assert len(mails(session)) == before + 1
+    later(2026, 8, 10)
+    browser.sign_in(team)
+    assert "owes figures" in browser.get("site.desk").text
+
+
+@pytest.mark.both_databases
+def test_only_a_newer_request_replaces_what_staff_asked_for_again(
+    browser, session, asked_again, answer_on
+):
+    june = session.query(FigureRequest).filter_by(months=6).one()
+    browser.fill("programmes.enter_figures", {"source_note": "A call"}, id=june.id)
+    assert june.state is FigureRequestState.ACCEPTED
+    assert asked_again.state is FigureRequestState.OPEN
+    answer_on((2026, 9, 2), {"figure_employees": "3"})
+    assert asked_again.state is FigureRequestState.WAIVED
