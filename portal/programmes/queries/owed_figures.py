@@ -4,12 +4,14 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, case, exists, func, select
+from sqlalchemy import ColumnElement, Subquery, case, exists, func, select
 
 from portal.extensions import db
 from portal.models import (
     Actor,
     AnySelect,
+    Application,
+    Call,
     Cohort,
     FigureRequest,
     FigureRequestState,
@@ -21,7 +23,7 @@ from portal.models import (
 from portal.models.base import is_one_of
 from portal.platform import cluster
 from portal.programmes.queries.figure_requests import AT_ONCE, CALL, RULES, UNANSWERED, is_replaced
-from portal.programmes.queries.programmes import is_up_to
+from portal.programmes.queries.programmes import is_up_to, select_cohorts_up_to
 from portal.programmes.rules import figure_times as times
 
 
@@ -78,23 +80,41 @@ def requests_to_call(*, now: datetime) -> Sequence[UUID]:
     return db.session.scalars(in_order).all()
 
 
+def answers_up_to(actor: Actor, *, now: datetime) -> Subquery:
+    """Select the unread answers for this person's desk, of participants and of applicants."""
+    unread = select(FigureRequest.organisation_id, FigureRequest.answered_at).where(
+        is_one_of(FigureRequest.state, [FigureRequestState.ANSWERED]),
+        actor.is_outside(FigureRequest.organisation_id),
+    )
+    of_participants = (
+        unread.add_columns(Participation.cohort_id)
+        .join(FigureRequest.participation)
+        .where(is_up_to(actor, now=now))
+    )
+    of_applicants = (
+        unread.add_columns(Call.cohort_id)
+        .join(FigureRequest.application)
+        .join(Application.call)
+        .where(FigureRequest.participation_id.is_(None))  # lets the index of unread ones serve
+        .where(Call.cohort_id.in_(select_cohorts_up_to(actor, now=now)))
+    )
+    return of_participants.union_all(of_applicants).subquery()
+
+
 def select_unread_figures(actor: Actor, *, now: datetime) -> AnySelect | None:
     """Select the cohorts of this person with answers that nobody has accepted or asked about."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
-    since = func.min(FigureRequest.answered_at)
+    answers = answers_up_to(actor, now=now)
+    since = func.min(answers.c.answered_at)
     return (
         select(
             Cohort.id, Cohort.name_en, Cohort.name_nb, since.label("since"),
-            func.count(FigureRequest.id).label("number"),
+            func.count().label("number"),
             func.min(Organisation.display_name).label("display_name"),
         )
-        .join(FigureRequest.participation)
-        .join(Participation.cohort)
-        .join(FigureRequest.organisation)
-        .where(is_up_to(actor, now=now))
-        .where(is_one_of(FigureRequest.state, [FigureRequestState.ANSWERED]))
-        .where(actor.is_outside(FigureRequest.organisation_id))
+        .join_from(answers, Cohort, Cohort.id == answers.c.cohort_id)
+        .join(Organisation, Organisation.id == answers.c.organisation_id)
         .group_by(Cohort.id, Cohort.name_en, Cohort.name_nb)
         .order_by(since, Cohort.id)
         .limit(5)

@@ -31,7 +31,6 @@ from portal.programmes.queries.portfolio_changes import select_starts_and_nows, 
 from portal.programmes.queries.portfolio_scope import (
     Scope,
     is_in_scope,
-    is_of_any_place,
     is_of_participant,
     is_withdrawn,
     valid_hundredths,
@@ -122,13 +121,13 @@ def waits_for(actor: Actor) -> ColumnElement[bool]:
 def request_times(scope: Scope, *, actor: Actor) -> ReportingTimes:
     """Return when the participants of a cohort or a programme were asked."""
     is_settled = FigureRequest.state.not_in(UNANSWERED) & ~is_withdrawn()
-    answered_on = case((is_settled, FigureRequest.as_of))
+    answered_on = case((is_settled & FigureRequest.application_id.is_(None), FigureRequest.as_of))
     unread = func.count().filter(waits_for(actor))
     counting = func.count().filter(is_of_participant(scope), ~is_withdrawn())
     columns = FigureRequest.moment, FigureRequest.months
     statement = (
         FigureRequest.visible_to(actor)
-        .where(is_of_any_place(scope))
+        .where(is_in_scope(scope))
         .with_only_columns(*columns, func.max(answered_on).label("day"), unread.label("unread"))
         .add_columns(counting.label("counting"))
         .group_by(*columns)
@@ -179,8 +178,10 @@ def select_requests(*, actor: Actor) -> AnySelect:
 
 def unread_answers(scope: Scope, *, most: int, actor: Actor) -> Sequence[ResultRow]:
     """Return the first answers that wait for this person, whichever time they are about."""
-    unread = select_requests(actor=actor).where(is_of_any_place(scope), waits_for(actor))
-    with_times = unread.add_columns(FigureRequest.moment, FigureRequest.months)
+    unread = select_requests(actor=actor).where(is_in_scope(scope), waits_for(actor))
+    with_times = unread.add_columns(
+        FigureRequest.moment, FigureRequest.months, FigureRequest.application_id
+    )
     return db.session.execute(with_times.limit(most)).all()
 
 

@@ -139,16 +139,24 @@ def last_agreement_number(cohort: Cohort) -> int:
     return db.session.scalar(highest) or 0
 
 
-def is_up_to(actor: Actor, *, now: datetime) -> ColumnElement[bool]:
-    """Return what is true of a participation whose work is on the desk of somebody of the team.
+def select_cohorts_up_to(actor: Actor, *, now: datetime) -> Select[UUID]:
+    """Select the cohorts whose work is on the desk of somebody of the team.
 
     A cohort that is over gets no other manager, so it is everybody's once its own has left.
-    So is a company that the manager belongs to, and decides nothing about.
     """
     is_over = Cohort.state.in_((CohortState.COMPLETED, CohortState.CANCELLED))
     has_left = Cohort.manager_id.not_in(select_programme_team(Person.id, now=now))
     cohorts = select(Cohort.id).where(or_(Cohort.manager_id == actor.id, is_over & has_left))
-    own = select(Participation.id).where(Participation.cohort_id.in_(cohorts.correlate(None)))
+    return cohorts.correlate(None)
+
+
+def is_up_to(actor: Actor, *, now: datetime) -> ColumnElement[bool]:
+    """Return what is true of a participation whose work is on the desk of somebody of the team.
+
+    A company that the manager belongs to, and decides nothing about, is everybody's.
+    """
+    cohorts = select_cohorts_up_to(actor, now=now)
+    own = select(Participation.id).where(Participation.cohort_id.in_(cohorts))
     return Participation.id.in_(own.correlate(None).union_all(select_places_of_managers(now=now)))
 
 

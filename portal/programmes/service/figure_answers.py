@@ -21,7 +21,6 @@ from portal.models import (
     FigureSource,
     FigureTotal,
     FigureValue,
-    Participation,
 )
 from portal.platform.cluster import today
 from portal.platform.locks import lock
@@ -31,6 +30,8 @@ from portal.programmes.mails import figures as letters
 from portal.programmes.queries import figure_requests as queries
 from portal.programmes.queries.figure_sheets import next_amount
 from portal.programmes.queries.owed_figures import is_owed
+from portal.programmes.queries.portfolio import waits_for
+from portal.programmes.queries.portfolio_scope import is_in_scope
 from portal.programmes.rules.figure_times import OVER, SILENT_AFTER, STILL_ASKED, without_consent
 from portal.programmes.service.figure_requests import (
     ask_again,
@@ -187,10 +188,7 @@ def accept_all(
     """Accept the figures of a cohort that waited when it was shown, but not one's own company's."""
     unread = (
         select(FigureRequest)
-        .join(FigureRequest.participation)
-        .where(Participation.cohort_id == cohort.id)
-        .where(FigureRequest.state == FigureRequestState.ANSWERED)
-        .where(actor.is_outside(FigureRequest.organisation_id))
+        .where(is_in_scope(cohort), waits_for(actor))
         .order_by(FigureRequest.id)
     )
     waiting = db.session.scalars(unread.limit(MOST_AT_ONCE))

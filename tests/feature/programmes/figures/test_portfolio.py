@@ -178,9 +178,12 @@ def test_the_button_counts_the_answers_that_it_accepts(browser, make, team, coho
         participation=None, application=refused, organisation=refused.organisation, **answer
     )
     browser.sign_in(team)
-    assert "Accept all" not in browser.get("programmes.cohort_figures", id=cohort.id).text
-    make.FigureRequest(participation=make.Participation(cohort=cohort), **answer)
     assert "Accept all that wait: 1" in browser.get("programmes.cohort_figures", id=cohort.id).text
+    make.FigureRequest(participation=make.Participation(cohort=cohort), **answer)
+    browser.press("programmes.cohort_figures", "Accept all that wait: 2", id=cohort.id)
+    page = browser.get("programmes.cohort_figures", id=cohort.id).text
+    assert "Accepted: 2." in page
+    assert "Accept all" not in page
 
 
 def test_applicants_who_were_turned_down_stand_beside_the_companies_and_in_no_sum_of_theirs(

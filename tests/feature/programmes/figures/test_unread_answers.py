@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from portal.models import FigureRequestState
+from portal.models import ApplicationState, CohortState, FigureRequestState
 from tests.feature.programmes.figures.conftest import FIRST
 from tests.support.browser import data_to_submit
 
@@ -89,3 +89,45 @@ def test_the_answer_of_their_own_company_does_not_wait_for_staff(
     page = browser.get("programmes.cohort_figures", id=cohort.id)
     assert "Accept all that wait: 1" in page.text
     assert len(page.select("[aria-labelledby=unread] li")) == 1
+
+
+@pytest.fixture
+def of_applicant(make, cohort):
+    """The answer of a company that was turned down for the cohort."""
+    application = make.Application(
+        call=make.Call(cohort=cohort, closed=True), sent=True,
+        state=ApplicationState.UNSUCCESSFUL, figures_agreed_at=FIRST, ended_at=FIRST,
+    )  # fmt: skip
+    return make.FigureRequest(
+        participation=None, application=application, organisation=application.organisation,
+        moment="afterwards", months=12, state="answered", answered_at=FIRST,
+    )  # fmt: skip
+
+
+@pytest.mark.both_databases
+def test_the_desk_leads_to_the_answer_of_an_applicant(browser, team, cohort, of_applicant):
+    browser.sign_in(team)
+    [line] = browser.get("site.desk").select("a:-soup-contains('Read the figures of')")
+    [row] = browser.open("GET", line["href"]).select("[aria-labelledby=unread] li")
+    assert row.a["href"] == browser.address("programmes.figure_request", id=of_applicant.id)
+    assert "Turned down, to compare" in row.text
+    browser.press("programmes.cohort_figures", "Accept all that wait: 1", id=cohort.id)
+    assert of_applicant.state is FigureRequestState.ACCEPTED
+    assert "Read the figures" not in browser.get("site.desk").text
+
+
+@pytest.mark.both_databases
+def test_participants_and_applicants_share_a_line(browser, make, team, place, of_applicant):
+    make.FigureRequest(participation=place, state="answered", answered_at=FIRST)
+    browser.sign_in(team)
+    assert "Read 2 answers" in browser.get("site.desk").text
+
+
+def test_the_team_reads_an_applicants_answer_once_the_manager_has_left_a_past_cohort(
+    browser, make, team, cohort, of_applicant
+):
+    cohort.manager = make.Person()
+    browser.sign_in(team)
+    assert "Read the figures" not in browser.get("site.desk").text
+    cohort.state = CohortState.COMPLETED
+    assert "Read the figures" in browser.get("site.desk").text
