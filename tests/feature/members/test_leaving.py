@@ -462,3 +462,21 @@ def test_a_lesser_role_for_the_last_administrator_who_is_reached_asks_for_a_succ
     assert role.ends_at
     waiting = select(Succession.role).filter_by(state="open")
     assert session.scalars(waiting).all() == ["administrator"]
+
+
+@pytest.mark.parametrize(
+    ("steps", "cause"),
+    [
+        (("unreachable", "block", "unblock"), "Mail to the person comes back"),
+        (("block", "unreachable", "reachable"), "The account is blocked"),
+    ],
+)
+def test_a_succession_names_the_cause_that_remains(browser, session, make, boss, steps, cause):
+    browser.sign_in(make.staff("administrator"))
+    for step in steps:
+        if step in ("block", "unblock"):
+            browser.send("members.run_account", id=boss.id, move=step)
+        else:
+            mark_address(browser, session, boss, step)
+    id = session.scalars(select(Succession.id)).one()
+    assert cause in browser.get("members.hand_over", slug="firm", id=id).main.text

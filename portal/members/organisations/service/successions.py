@@ -114,12 +114,22 @@ def on_unblocked(person: Person, *, actor: Actor, now: datetime) -> None:
 
 def on_reachable(person: Person, *, actor: Actor, now: datetime) -> None:
     """Cancel the successions of somebody who is neither blocked nor unreachable any more."""
-    if person.state is not PersonState.ACTIVE or mail.is_unreachable(person.email):
-        return
     causes = (SuccessionCause.BLOCKED, SuccessionCause.UNREACHABLE)
     theirs = (Succession.person_id == person.id, Succession.cause.in_(causes))
-    for row in cancel_successions(*theirs, actor=actor, now=now):
-        mail.queue(*successions.no_successor_needed(row, reachable_administrators(row)))
+    if person.state is not PersonState.ACTIVE:
+        change_cause(*theirs, cause=SuccessionCause.BLOCKED)
+    elif mail.is_unreachable(person.email):
+        change_cause(*theirs, cause=SuccessionCause.UNREACHABLE)
+    else:
+        for row in cancel_successions(*theirs, actor=actor, now=now):
+            mail.queue(*successions.no_successor_needed(row, reachable_administrators(row)))
+
+
+def change_cause(*which: ColumnElement[bool], cause: SuccessionCause) -> None:
+    """Give the open successions that meet these conditions the cause that still holds."""
+    statement = select(Succession).where(Succession.state == SuccessionState.OPEN, *which)
+    for row in db.session.scalars(statement).all():
+        row.cause = cause
 
 
 def cancel_successions(
