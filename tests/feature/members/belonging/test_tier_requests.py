@@ -356,3 +356,12 @@ def test_a_change_that_was_taken_back_is_no_reason_to_warn(
     assert "takes its place" not in browser.get("members.tier_request", id=request.id).text
     browser.fill("members.change_tier", change, slug=slug)
     assert "takes its place" in browser.get("members.tier_request", id=request.id).text
+
+
+def test_the_price_of_a_request_excludes_vat(browser, make, member, request_tier, gold):
+    make.TierPrice(tier=gold, price_ore=1_800_000)
+    row, price = member(YEAR), "18,000 a year, excluding VAT"
+    request = request_tier(row)
+    assert price in browser.get("members.membership", slug=row.organisation.slug).main.text
+    browser.sign_in(make.staff("membership"))
+    assert price in browser.get("members.tier_request", id=request.id).main.text

@@ -168,3 +168,15 @@ def test_a_period_that_begins_after_a_price_ends_does_not_keep_it(browser, make,
     make.MembershipPeriod(tier=gold, from_on=after, to_on=after + timedelta(days=365))
     browser.sign_in(staff)
     browser.send("members.take_away_price", id=typed.id)
+
+
+@pytest.mark.parametrize("band", [PriceBand.ANY, PriceBand.MICRO])
+def test_a_coming_price_excludes_vat(browser, make, gold, band):
+    make.TierPrice(tier=gold, band=band, from_on=today() + timedelta(days=10))
+    assert "12,000, excluding VAT" in browser.get("members.join").main.text
+
+
+def test_a_price_to_end_excludes_vat(browser, make, gold, staff):
+    price = make.TierPrice(tier=gold)
+    browser.sign_in(staff)
+    assert "12,000 a year, excluding VAT" in browser.get("members.end_price", id=price.id).main.text
