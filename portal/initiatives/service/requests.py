@@ -41,6 +41,7 @@ CHANGED = Sentence(
 NOT_YET = Sentence(N_("Note it when it was delivered."))
 TOO_EARLY = N_("This was agreed later, on %(day)s.")
 MORE_THAN_AGREED = N_("No more than %(agreed)s was agreed. For more, the company asks again.")
+YEAR_USED_UP = N_("There is not so much left for %(year)s, when it was agreed: only %(left)s.")
 TOO_LATE = Sentence(
     N_("This can be put right for 30 days, as long as the company has not said how it was.")
 )
@@ -136,7 +137,7 @@ def missing_membership(request: HelpRequest, *, now: datetime) -> Sentence | Non
 
 def require_enough_left(request: HelpRequest, quantity: int, *, year: int) -> None:
     """Refuse more of a locked item than other requests have left of it in a year."""
-    others = catalogue_queries.count_promised(request.item, year=year) - (request.delivered or 0)
+    others = catalogue_queries.count_promised(request.item, year=year)
     if reason := rules.too_many(request.item, quantity, promised=others):
         raise Mistake("quantity", reason)
 
@@ -294,8 +295,13 @@ def still_deliver(
 
 def require_free_again(request: HelpRequest, quantity: int) -> None:
     """Refuse to count more than was delivered, where others were promised what was given up."""
-    if request.agreed_on and quantity > (request.delivered or 0):
-        require_enough_left(request, quantity, year=request.agreed_on.year)
+    delivered = request.delivered or 0
+    if request.agreed_on and quantity > delivered:
+        year = request.agreed_on.year
+        others = catalogue_queries.count_promised(request.item, year=year) - delivered
+        left = rules.left_of(request.item, promised=others)
+        if left is not None and quantity > left:
+            raise Mistake("quantity", Sentence(YEAR_USED_UP, {"year": str(year), "left": left}))
 
 
 def grant_again(request: HelpRequest, more: int, *, actor: Actor, now: datetime) -> None:
