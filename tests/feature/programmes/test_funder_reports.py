@@ -210,6 +210,7 @@ def test_what_is_paid_late_is_told_in_the_year_it_is_paid_and_mistakes_are_put_r
         assert page.select_one("#other_year")
         browser.fill("programmes.expenses", paid | {"other_year": "y"}, id=line.id)
     assert "NOK 40,000 of NOK 100,000" in browser.get("programmes.expenses", id=line.id).text
+    assert browser.get("programmes.expenses", id=line.id).select_one("h1").text == "Mentors · 2024"
     report = made(app, browser, session, programme)
     assert (numbers(report)["money.budget"], numbers(report)["money.spent"]) == (None, 40_000_00)
     [row] = next(s["rows"] for s in report.content["sections"] if s["key"] == "money")
