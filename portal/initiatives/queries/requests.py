@@ -455,10 +455,16 @@ def is_aid() -> ColumnElement[bool]:
 
 def select_own_open_requests(actor: Actor, *, today: date) -> AnySelect:
     """Select what this person's companies asked for and is not over for them."""
+    noted_lately = exists().where(
+        AuditEvent.subject_type == HelpRequest.__tablename__,
+        AuditEvent.subject_id == HelpRequest.id,
+        AuditEvent.action == HelpAction.DELIVERED.value,
+        day_of(AuditEvent.at) >= today - RATED_WITHIN,
+    )
     unrated = and_(
         HelpRequest.state == HelpState.DELIVERED,
         HelpRequest.rating.is_(None),
-        HelpRequest.delivered_on >= today - RATED_WITHIN,
+        or_(HelpRequest.delivered_on >= today - RATED_WITHIN, noted_lately),
     )
     return request_lines(ASKED_BY_US, actor=actor).where(
         HelpRequest.organisation_id.in_(actor.organisation_ids),
