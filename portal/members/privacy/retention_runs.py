@@ -74,7 +74,13 @@ def clear_next_batch(id: UUID, *, now: datetime) -> bool:
     # due as of the start, so that a run has an end
     moment = row.started_at or now
     cluster.forget()  # the command clears batch after batch in one context
-    keys = () if outdated_count(row, now=now) else row.rules
+    keys = row.rules
+    if outdated_count(row, now=now):
+        keys = []
+        row.tallies = {
+            key: tally | {"stopped": tally["done"] < tally["due"]}
+            for key, tally in row.tallies.items()
+        }
     for key in keys:
         cleared_count = clear_batch(BY_KEY[key], now=moment)
         if cleared_count:

@@ -169,8 +169,9 @@ class PersonalExport(Row):
 class RetentionRun(RetentionPeriods, Row):
     """One clearing of what is kept no longer: first counted, then perhaps run, batch by batch.
 
-    `tallies` says by rule how much was `due` when it was counted, and how much is `done`. Without
-    `counted_by_id` it is the nightly one. Its periods are those that it was counted with.
+    `tallies` says by rule how much was `due` when it was counted, and how much is `done`; `stopped`
+    there says that new periods cut it short. Without `counted_by_id` it is the nightly one.
+    Its periods are those that it was counted with.
     """
 
     __tablename__ = "retention_run"

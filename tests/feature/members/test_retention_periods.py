@@ -125,3 +125,18 @@ def test_the_page_of_the_cluster_tells_who_set_which_periods(browser, make):
     line = browser.get("site.edit_cluster").select_one("#timeline li").text
     assert "Notes for 3 years, figures for 10 years." in line
     assert "Ingrid Vik" in line
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("status", ["Stopped", "Done"])
+def test_a_clearing_that_was_cut_short_reads_stopped(app, browser, session, counted, status):
+    browser.send("members.run_clearing", id=counted.id)
+    if status == "Done":  # though it finds less than was counted
+        session.query(ContactNote).delete()
+        session.commit()
+        work_off(app)
+    for years in ("2", "5"):
+        browser.fill(PERIODS, {"note_years": years})
+        work_off(app)
+        pages = browser.get("members.clearing", id=counted.id), browser.get("members.clearings")
+        assert [page.select_one("main .status").text for page in pages] == [status, status]

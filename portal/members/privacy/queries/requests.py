@@ -185,7 +185,8 @@ def runs(mark: str | None, *, actor: Actor) -> PageOfRows:
         .outerjoin(Person, Person.id == RetentionRun.counted_by_id)
         .with_only_columns(
             RetentionRun.id, RetentionRun.counted_at, RetentionRun.state, RetentionRun.handled,
-            RetentionRun.total, RetentionRun.counted_by_id, Person.name.label("who"),
+            RetentionRun.total, RetentionRun.tallies, RetentionRun.counted_by_id,
+            Person.name.label("who"),
         )
     )  # fmt: skip
     return page(rows, order, mark)
