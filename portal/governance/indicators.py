@@ -378,6 +378,7 @@ CALCULATIONS = (
         todo=N_("Write the mandate of each body, fill its seats, and keep the minutes here."),
         endpoint="governance.bodies",
         work_out=deciding_bodies,
+        by_name=True,
         numbers=N_("Meetings"),
     ),
     Calculation(
@@ -389,6 +390,7 @@ CALCULATIONS = (
                 " over."),
         endpoint="governance.bodies",
         work_out=working_groups,
+        by_name=True,
         numbers=N_("Meetings"),
     ),
     Calculation(

@@ -125,6 +125,7 @@ CALCULATIONS = (
         todo=N_("Enter what the office and the initiatives help with."),
         endpoint="initiatives.index",
         work_out=services_offered,
+        by_name=True,
     ),
     Calculation(
         key="members_cooperating",

@@ -81,7 +81,7 @@ class Calculation:
 
     All texts are marked ones. `endpoint` is the page on which staff do what `todo` says.
     `value_words` write a value whose unit says too little. `details` and `numbers` stand above what
-    the list behind it says of each row.
+    the list behind it says of each row. A list `by_name` is sorted in the language of its reader.
     """
 
     key: str
@@ -94,6 +94,7 @@ class Calculation:
     value_words: str = ""
     details: str = DETAILS
     numbers: str = HOW_MANY
+    by_name: bool = False
 
 
 CALCULATIONS: dict[str, Calculation] = {}

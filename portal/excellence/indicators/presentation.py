@@ -8,6 +8,7 @@ from itertools import groupby
 from operator import attrgetter
 from typing import Any
 
+from portal.core.alphabet import name_key
 from portal.core.wording import N_, Bilingual
 from portal.excellence.indicators.rules import IndicatorStatus, indicator_status, shows_something
 from portal.models import Indicator, IndicatorReading, IndicatorUnit
@@ -122,6 +123,8 @@ def write_table(
     rows, definition = write_rows(listed, which), CALCULATIONS.get(calculation)
     if not rows:
         return ()
+    if definition and definition.by_name:
+        rows = sorted(rows, key=lambda row: name_key(row[0]))
     titles = (definition.details, definition.numbers) if definition else (DETAILS, HOW_MANY)
     headings = [language.translate(each) for each in (N_("What"), *titles)]
     columns = zip(headings, *rows, strict=True)
