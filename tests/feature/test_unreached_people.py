@@ -281,3 +281,18 @@ def test_who_gives_a_place_away_reads_who_is_not_told(office, make, bounce, who,
     text, warns = next_page(office), who == "staff" or unreached != "stranger"
     assert (f"Our letters to {gone.name} come back" in text) == warns
     assert ("Both are told." in text) != warns
+
+
+@pytest.mark.parametrize("is_reached", [True, False])
+def test_who_reopens_a_cohort_reads_who_is_not_told(office, make, booked, bounce, is_reached):
+    place = booked.participation
+    answers = {"reason": "No funds.", f"company_{place.id.hex}": "finishes"}
+    office.fill("programmes.end_cohort", answers, id=place.cohort_id, move="cancel")
+    next_page(office)
+    if not is_reached:
+        bounce(place.responsible)
+    office.sign_in(make.staff("programmes"))
+    office.fill("programmes.reopen_cohort", {"reason": "A mistake."}, id=place.cohort_id)
+    text = next_page(office)
+    assert (f"written to at: {place.organisation.display_name}." in text) != is_reached
+    assert ("everybody concerned is told" in text) == is_reached

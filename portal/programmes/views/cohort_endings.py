@@ -68,8 +68,15 @@ def reopen_cohort(cohort: Cohort, form: ReopenCohortForm) -> ResponseReturnValue
             actor=actor,
             now=now,
         )
-        message = _("The cohort is back, and everybody concerned is told.")
-        flash(_("Saved.") if is_for_the_record(cohort) else message, "good")
+        flash_reopened(cohort)
         return redirect(url_for(".manage_cohort", id=cohort.id))
     closed = rules.not_reopened(queries.last_ending(cohort), actor=actor)
     return form.page("programmes/cohorts/reopen.html", cohort=cohort, closed=closed)
+
+
+def flash_reopened(cohort: Cohort) -> None:
+    """Say that a cohort is back, and who gets no letter: those who would get none of its end."""
+    unreached = queries.not_told_of_end(cohort, actor=current_actor(), now=request_time())
+    message = _("The cohort is back, and everybody concerned is told.")
+    flash(_("Saved.") if unreached or is_for_the_record(cohort) else message, "good")
+    warn_of_companies_without_reader(unreached)
