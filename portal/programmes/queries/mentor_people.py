@@ -1,15 +1,21 @@
 """Who is written to about a mentor: the mentor, and those who look after it for the company."""
 
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import date, datetime
 
 from sqlalchemy import ColumnElement, or_, select
 
+from portal.core.alphabet import name_key
 from portal.extensions import db
 from portal.models import Affiliation, Mentor, Mentoring, MentorSession, Participation, Person
 from portal.models.members.addresses import is_reachable
 from portal.models.members.people import is_notified
+from portal.platform.cluster import today
+from portal.platform.mail import is_unreachable
 from portal.platform.organisations import BINDING, people_to_notify
+from portal.programmes.queries.cohorts import company_to_notify
+from portal.programmes.queries.mentor_sessions import coming_sessions
+from portal.programmes.queries.mentorings import open_mentorings
 
 
 def mentor_to_notify(mentor: Mentor) -> Sequence[Person]:
@@ -48,3 +54,24 @@ def people_of_mentoring(mentoring: Mentoring, *, now: datetime) -> Sequence[Pers
 def people_of_session(session: MentorSession, *, now: datetime) -> Sequence[Person]:
     """Return who hears of a time on both sides."""
     return [*mentor_to_notify(session.mentor), *people_of_company(session, now=now)]
+
+
+def not_told_of_absence(
+    mentor: Mentor, first: date = date.min, last: date = date.max, *, now: datetime
+) -> Sequence[str]:
+    """Name the companies that no letter would reach if a mentor left for some days, or for good."""
+    readers = [
+        (each.participation, company_to_notify(each.participation, now=now))
+        for each in open_mentorings(Mentoring.mentor_id == mentor.id)
+    ]
+    readers += [
+        (each.participation, people_of_company(each, now=now))
+        for each in coming_sessions(mentor, now=now, most=None)
+        if each.participation and first <= today(now=each.starts_at) <= last
+    ]
+    names = {
+        place.organisation.display_name
+        for place, people in readers
+        if all(is_unreachable(person.email) for person in people)
+    }
+    return sorted(names, key=name_key)

@@ -18,7 +18,9 @@ from portal.programmes.queries import mentor_sessions as session_queries
 from portal.programmes.queries import mentorings as mentoring_queries
 from portal.programmes.queries import mentors as queries
 from portal.programmes.queries.desk import own_participations
+from portal.programmes.queries.mentor_people import not_told_of_absence
 from portal.programmes.service import mentors as service
+from portal.programmes.views.flashes import warn_of_companies_without_reader
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.flashes import flash_people_told
 
@@ -152,8 +154,12 @@ def away(mentor: Mentor, form: AwayForm) -> ResponseReturnValue:
     """Say when a mentor is away, or that they are back."""
     if not form.accepted:
         return form.page("programmes/mentors/away.html", mentor=mentor)
-    if service.go_away(mentor, form.absence(), actor=current_actor(), now=request_time()):
-        flash(_("Saved. Companies are told.") if form.away_from.data else _("Saved."), "good")
+    absence, now = form.absence(), request_time()
+    first, last = absence.first, absence.last
+    unreached = not_told_of_absence(mentor, first, last, now=now) if first and last else ()
+    if service.go_away(mentor, absence, actor=current_actor(), now=now):
+        flash(_("Saved. Companies are told.") if first and not unreached else _("Saved."), "good")
+        warn_of_companies_without_reader(unreached)
     else:
         flash(_("The days are as before, so nothing new is sent."), "info")
     return redirect(url_for(".mentor", id=mentor.id))
@@ -163,6 +169,9 @@ def away(mentor: Mentor, form: AwayForm) -> ResponseReturnValue:
 @allows(policy.runs_mentor, on=queries.mentor)
 def end(mentor: Mentor) -> ResponseReturnValue:
     """Let somebody be a mentor no more."""
+    unreached = not_told_of_absence(mentor, now=request_time())
     service.end(mentor, actor=current_actor(), now=request_time())
-    flash(_("%(name)s is no mentor any more. Companies are told.", name=mentor.person.name))
+    all_told = _("%(name)s is no mentor any more. Companies are told.", name=mentor.person.name)
+    flash(_("Saved.") if unreached else all_told)
+    warn_of_companies_without_reader(unreached)
     return redirect(url_for(".index"))

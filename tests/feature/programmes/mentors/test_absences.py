@@ -1,5 +1,6 @@
 """A mentor is away, and back."""
 
+import pytest
 from sqlalchemy import select
 
 from portal.models import MentorSession, SessionState
@@ -42,3 +43,31 @@ def test_a_cancelled_hour_is_not_opened_on_a_day_of_absence(
     browser.sign_in(founder)
     browser.fill("mentors.cancel", {"reason": "We travel."}, id=hour.id)
     assert session.scalars(select(MentorSession.state)).all() == [SessionState.CANCELLED]
+
+
+@pytest.fixture
+def unreached(make, mentor, mentoring, bounce):
+    """Beside a company that gets letters, one that is followed and two that only booked."""
+    for name, day in (("Brim", None), ("Fjord", 5), ("Vik", 20)):
+        place = make.Participation(organisation__display_name=name)
+        bounce(make.colleague(place.organisation, "representative"))
+        if day is None:
+            make.Mentoring(mentor=mentor, participation=place)
+        else:
+            make.MentorSession(booked=True, mentor=mentor, participation=place, starts_at=days(day))
+
+
+def test_who_enters_an_absence_reads_who_is_not_told(browser, mentor, ola, unreached):
+    browser.sign_in(ola)
+    away(browser, mentor, 1, 10)
+    text = browser.open("GET", browser.response.location).text
+    assert "Nobody can be written to at: Brim, Fjord." in text
+    assert "Companies are told" not in text
+
+
+def test_who_ends_a_mentors_role_reads_who_is_not_told(browser, mentor, team, unreached):
+    browser.sign_in(team)
+    browser.send("mentors.end", id=mentor.id)
+    text = browser.open("GET", browser.response.location).text
+    assert "Nobody can be written to at: Brim, Fjord, Vik." in text
+    assert "Companies are told" not in text
