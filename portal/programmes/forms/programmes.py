@@ -11,7 +11,7 @@ from portal.models import Cohort, ProgrammeKind
 from portal.platform.auth.who import current_actor, request_time
 from portal.programmes.queries import programmes as queries
 from portal.programmes.service.programmes import RETENTION_MONTHS, CohortTerms, ProgrammeWords
-from portal.web.forms.choices import as_id, keep_choice
+from portal.web.forms.choices import as_id, distinct_names, keep_choice
 from portal.web.forms.fields import (
     DayField,
     MarkedText,
@@ -93,7 +93,9 @@ class EditProgrammeForm(Edited, ProgrammeForm):
 
 def team_choices() -> list[SelectChoice]:
     """Return the people who run programmes now, to choose one."""
-    return [SelectChoice(row.id, row.name) for row in queries.programme_team(now=request_time())]
+    team = queries.programme_team(now=request_time())
+    names = distinct_names([(row.id, row.name, row.email) for row in team])
+    return [SelectChoice(id, name) for id, name in names.items()]
 
 
 class CohortForm(Form):

@@ -178,9 +178,9 @@ def select_programme_team(*columns: Any, now: datetime) -> AnySelect:
     return select(*columns).where(Person.id.in_(granted), Person.state == PersonState.ACTIVE)
 
 
-def programme_team(*, now: datetime) -> Sequence[Row[UUID, str]]:
-    """Return the ids and names of the people who run programmes at this moment."""
-    people = select_programme_team(Person.id, Person.name, now=now)
+def programme_team(*, now: datetime) -> Sequence[Row[UUID, str, str]]:
+    """Return the ids, names and addresses of the people who run programmes at this moment."""
+    people = select_programme_team(Person.id, Person.name, Person.email, now=now)
     return db.session.execute(people.order_by(Person.name_key, Person.id)).all()
 
 

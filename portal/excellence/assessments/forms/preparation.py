@@ -7,14 +7,13 @@ from typing import Self
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import Field, SelectField
-from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Optional, ValidationError
 
 from portal.excellence.assessments import rules
 from portal.excellence.assessments.service import copied_documents, preparation, whole_lists
 from portal.excellence.assessments.service.copied_documents import CopiedDocument
 from portal.excellence.assessments.service.preparation import TaskWords
-from portal.excellence.indicators.queries.records import colleagues
+from portal.excellence.indicators.forms.records import colleague_choices
 from portal.excellence.indicators.service.readings import ValuesOfDay
 from portal.models import Assessment, AssessmentScore, AssessmentTask
 from portal.platform.auth.who import current_actor, request_time
@@ -126,8 +125,7 @@ class TaskFields(Form):
 
     def __init__(self, *args: object, **more: object) -> None:
         super().__init__(*args, **more)
-        people = {each.id: each.name for each in colleagues(now=request_time())}
-        self.owner_id.choices = [SelectChoice(id, name) for id, name in people.items()]
+        self.owner_id.choices = colleague_choices()
 
     def words(self) -> TaskWords:
         """Return what was asked of whom."""

@@ -23,7 +23,7 @@ from portal.excellence.indicators.service.office import PostWords
 from portal.models import Cluster, EvidenceDocument, OfficePost
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import localized_text
-from portal.web.forms.choices import as_id, as_optional_id, keep_choice
+from portal.web.forms.choices import as_id, as_optional_id, distinct_names, keep_choice
 from portal.web.forms.fields import (
     DayField,
     Label,
@@ -44,8 +44,7 @@ class ColleagueField(SelectField):  # type: ignore[misc]  # WTForms has no type 
 
     def __init__(self, label: Label, **kwargs: object) -> None:
         super().__init__(label, [InputRequired(_("Choose somebody."))], coerce=as_id, **kwargs)
-        people = colleagues(now=request_time())
-        self.choices = [SelectChoice(each.id, each.name) for each in people]
+        self.choices = colleague_choices()
 
 
 class HolderField(SelectField):  # type: ignore[misc]  # as above
@@ -53,9 +52,15 @@ class HolderField(SelectField):  # type: ignore[misc]  # as above
 
     def __init__(self, label: Label, **kwargs: object) -> None:
         super().__init__(label, coerce=as_optional_id, **kwargs)
-        people = colleagues(now=request_time(), former=True)
         nobody = SelectChoice("", _("Choose, or write a name"))
-        self.choices = [nobody, *(SelectChoice(each.id, each.name) for each in people)]
+        self.choices = [nobody, *colleague_choices(former=True)]
+
+
+def colleague_choices(*, former: bool = False) -> list[SelectChoice]:
+    """Return who works for the cluster, to choose one; who did before too, if `former`."""
+    people = colleagues(now=request_time(), former=former)
+    names = distinct_names([(each.id, each.name, each.email) for each in people])
+    return [SelectChoice(id, name) for id, name in names.items()]
 
 
 class DocumentFields(Form):

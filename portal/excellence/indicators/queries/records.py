@@ -87,14 +87,15 @@ def training(id: UUID, *, actor: Actor) -> OfficeTraining:
     return present(db.session.scalar(query.where(OfficeTraining.id == id)))
 
 
-def colleagues(*, now: datetime, former: bool = False) -> Sequence[Row[UUID, str]]:
+def colleagues(*, now: datetime, former: bool = False) -> Sequence[Row[UUID, str, str]]:
     """Return everybody who works for the cluster, by name; who did before too, if `former`."""
     theirs: ColumnElement[bool] = Person.id.in_(select_staff(now=now))
     if former:
         survivor_id = func.coalesce(Person.merged_into_id, Person.id)  # a merge moves no staff role
         granted = select(survivor_id).join(StaffGrant, StaffGrant.person_id == Person.id)
         theirs = or_(Person.id.in_(granted), Person.id.in_(select(OfficePost.person_id)))
-    query = select(Person.id, Person.name).where(theirs, Person.pseudonymised_at.is_(None))
+    query = select(Person.id, Person.name, Person.email)
+    query = query.where(theirs, Person.pseudonymised_at.is_(None))
     return db.session.execute(query.order_by(Person.name_key, Person.id).limit(MOST)).all()
 
 
