@@ -14,6 +14,7 @@ from portal.models import (
     Application,
     Call,
     CompanyRecord,
+    FigureRequest,
     Organisation,
     Person,
     PersonState,
@@ -31,10 +32,11 @@ class Applicant:
     record: CompanyRecord | None
     contacts: Sequence[ResultRow]
     earlier: Sequence[ResultRow]
+    figure_requests: Sequence[FigureRequest]
 
 
 def applicant_of(application: Application, *, actor: Actor, now: datetime) -> Applicant:
-    """Return who applies: one statement, whose rows are few people times few applications."""
+    """Return who applies. Its few people and few applications are read in one statement."""
     concerned = or_(Affiliation.role.in_(BINDING), Person.id == application.lead_id)
     contacts = (
         select_affiliated(application.organisation_id, now=now)
@@ -76,4 +78,13 @@ def applicant_of(application: Application, *, actor: Actor, now: datetime) -> Ap
             people, key=lambda row: (row.person_id != application.lead_id, name_key(row.name))
         ),
         earlier=sorted(applications, key=lambda row: row.submitted_at, reverse=True),
+        figure_requests=requests_to_applicant(application, actor=actor),
     )
+
+
+def requests_to_applicant(application: Application, *, actor: Actor) -> Sequence[FigureRequest]:
+    """Return what an applicant was asked after its application ended, in order of time."""
+    if application.ended_at is None:
+        return []
+    requests = FigureRequest.visible_to(actor).filter_by(application_id=application.id)
+    return db.session.scalars(requests.order_by(FigureRequest.as_of)).all()

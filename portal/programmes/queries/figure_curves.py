@@ -60,6 +60,8 @@ class OwnFigures:
     open_request: FigureRequest | None
     #: The link's token, for people of the company; staff enter figures elsewhere.
     answer_at: str = ""
+    #: All that it was asked, in order of time.
+    requests: Sequence[FigureRequest] = ()
 
 
 def own_figures(place: Participation | Application, *, actor: Actor | None) -> OwnFigures:
@@ -85,9 +87,10 @@ def own_figures(place: Participation | Application, *, actor: Actor | None) -> O
         for figure, figure_rows in sorted(by_figure.items(), key=lambda item: item[0].id)
     ]
     waiting = waits[-1] if waits else None
+    requests = list(dict.fromkeys(row.FigureRequest for row in rows))
     if waiting and actor and actor.belongs_to(waiting.organisation_id):
-        return OwnFigures(curves, waiting, own_token(waiting.id, actor=actor))
-    return OwnFigures(curves, waiting, "")
+        return OwnFigures(curves, waiting, own_token(waiting.id, actor=actor), requests)
+    return OwnFigures(curves, waiting, "", requests)
 
 
 def own_rows(place: Participation | Application) -> Sequence[OwnRow]:

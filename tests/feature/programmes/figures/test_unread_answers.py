@@ -131,3 +131,23 @@ def test_the_team_reads_an_applicants_answer_once_the_manager_has_left_a_past_co
     assert "Read the figures" not in browser.get("site.desk").text
     cohort.state = CohortState.COMPLETED
     assert "Read the figures" in browser.get("site.desk").text
+
+
+def test_accepted_figures_are_found_on_the_application(browser, team, of_applicant):
+    of_applicant.state = FigureRequestState.ACCEPTED
+    browser.sign_in(team)
+    address = browser.address("programmes.figure_request", id=of_applicant.id)
+    page = browser.get("programmes.assess", id=of_applicant.application_id)
+    assert page.select(f"a[href='{address}']")
+
+
+def test_staff_alone_find_accepted_figures_on_the_companys_page(
+    browser, team, founder, place, figure_request, link
+):
+    browser.fill("figures.answer", {"figure_employees": "3", "figure_turnover": "0"}, token=link)
+    figure_request.state = FigureRequestState.ACCEPTED
+    address = browser.address("programmes.figure_request", id=figure_request.id)
+    for reader, links in ((team, 1), (founder, 0)):
+        browser.sign_in(reader)
+        page = browser.get("programmes.participation", id=place.id)
+        assert len(page.select(f"a[href='{address}']")) == links
