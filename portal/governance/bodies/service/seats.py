@@ -26,6 +26,7 @@ from portal.governance.bodies.service.deputies import (
     seats_with_deputies,
     take_over_deputies,
 )
+from portal.governance.bodies.service.own_seats import require_seats_kept
 from portal.governance.bodies.service.successions import (
     FOLLOWS,
     HANDED_ON,
@@ -108,6 +109,8 @@ def appoint(
     person = newcomers.find_or_make(invited, now=now)
     require_present(body)
     terms = replace(terms, votes=has_vote(terms, now=now))
+    term = rules.term_between(terms.days, zone=language.zone(), now=now)
+    require_seats_kept(body, person, term, now=now)
     mine = leave_other_seats(body, person, terms, unless=IS_THE_SAME, actor=actor, now=now)
     if terms.deputy_of_id in {each.id for each in mine}:
         raise Mistake("deputy_of_id", OWN_DEPUTY)
@@ -324,6 +327,7 @@ def hand_on(
     term = rules.term_between(days, zone=language.zone(), now=now)
     require_one_successor(seat, person, term)
     require_vote_kept(seat, person, term)
+    require_seats_kept(seat.body, person, term, handed_on=seat, now=now)
     was_open = not is_past(seat, now=now)
     vacate(seat, days, actor=actor, now=now)
     never_begins = was_open and seat.starts_at == seat.ends_at

@@ -67,3 +67,21 @@ def test_an_answer_to_a_proposal_that_was_taken_back_keeps_no_wrong_seat(office,
     office.send("governance.end_seat", id=seat.id)
     office.send("governance.strike_out_seat", id=seat.id)
     assert seat.ends_at == seat.starts_at
+
+
+@pytest.mark.parametrize("has_end", [False, True])
+def test_a_term_does_not_cancel_a_seat_that_is_to_come(office, make, group, chair, has_end):
+    chair.starts_at, other = days(30), make.BodySeat(body=group)
+    answers = {"email": chair.person.email} | term(-1, 40) | ({} if has_end else {"ends_on": ""})
+    for deed, of in (("appoint", {"slug": group.slug}), ("hand_on_seat", {"id": other.id})):
+        page = office.fill(f"governance.{deed}", answers, expect=422, **of)
+        assert "Liv Moe has another seat here from" in page.select_one("#ends_on-error").text
+    assert (chair.ends_at, other.ends_at) == (None, None)
+
+
+def test_a_deputy_who_goes_on_to_a_next_term_can_become_a_member(office, session, make, group):
+    member = make.BodySeat(body=group)
+    person = make.BodySeat(body=group, deputy_of=member).person
+    office.fill("governance.hand_on_seat", term(30, 300), id=member.id)
+    office.fill("governance.appoint", {"email": person.email}, slug=group.slug)
+    assert [each.deputy_of for each in seats(session, person=person, ends_at=None)] == [None]

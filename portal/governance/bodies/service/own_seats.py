@@ -1,0 +1,38 @@
+"""Which of their own seats somebody does not lose to a new term."""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from portal.core.errors import Mistake
+from portal.core.wording import N_, Sentence
+from portal.governance.bodies.queries.seats import open_seats
+from portal.governance.bodies.rules import Term
+from portal.governance.bodies.service.deputies import continuations
+from portal.models import Body, BodySeat, Person
+from portal.platform import language
+
+HAS_LATER_SEAT = N_(
+    "%(name)s has another seat here from %(day)s (%(role)s). Choose a last day before that, or end"
+    " that seat first."
+)
+
+
+def require_seats_kept(
+    body: Body, person: Person, term: Term, *, handed_on: BodySeat | None = None, now: datetime
+) -> None:
+    """Refuse a term that would cost somebody a seat which it is not meant to replace."""
+    own = [each for each in open_seats(body, now=now) if each.person_id == person.id]
+    met = [each for each in own if term.meets(each) and not term.precedes(each, now=now)]
+    require_none_ahead(met, after=max(now, term.starts_at), handed_on=handed_on)
+
+
+def require_none_ahead(
+    seats: Sequence[BodySeat], *, after: datetime, handed_on: BodySeat | None
+) -> None:
+    """Refuse if one of some seats begins later. A deputy's that goes on unbroken is one seat."""
+    going_on = [later for each in seats for later in continuations(each)]
+    for seat in sorted(seats, key=lambda each: each.starts_at):
+        if seat.starts_at > after and seat not in (handed_on, *going_on):
+            day = language.day_of(seat.starts_at, language.zone())
+            values = {"name": seat.person.name, "day": day, "role": seat.role}
+            raise Mistake("ends_on", Sentence(HAS_LATER_SEAT, values))
