@@ -15,6 +15,10 @@ HAS_LATER_SEAT = N_(
     "%(name)s has another seat here from %(day)s (%(role)s). Choose a last day before that, or end"
     " that seat first."
 )
+STILL_SITS = N_(
+    "%(name)s still has a seat here, since %(day)s. This term is over and would end it. Choose"
+    " days before that seat, or a last day that has not passed."
+)
 
 
 def require_seats_kept(
@@ -24,6 +28,8 @@ def require_seats_kept(
     own = [each for each in open_seats(body, now=now) if each.person_id == person.id]
     met = [each for each in own if term.meets(each) and not term.precedes(each, now=now)]
     require_none_ahead(met, after=max(now, term.starts_at), handed_on=handed_on)
+    if term.ends_at and term.starts_at < term.ends_at <= now:
+        require_none_running(met, handed_on=handed_on)
 
 
 def require_none_ahead(
@@ -36,3 +42,11 @@ def require_none_ahead(
             day = language.day_of(seat.starts_at, language.zone())
             values = {"name": seat.person.name, "day": day, "role": seat.role}
             raise Mistake("ends_on", Sentence(HAS_LATER_SEAT, values))
+
+
+def require_none_running(seats: Sequence[BodySeat], *, handed_on: BodySeat | None) -> None:
+    """Refuse a past term within one of some seats, but for the one that it is to replace."""
+    for seat in seats:
+        if seat is not handed_on:
+            day = language.day_of(seat.starts_at, language.zone())
+            raise Mistake("ends_on", Sentence(STILL_SITS, {"name": seat.person.name, "day": day}))

@@ -85,3 +85,20 @@ def test_a_deputy_who_goes_on_to_a_next_term_can_become_a_member(office, session
     office.fill("governance.hand_on_seat", term(30, 300), id=member.id)
     office.fill("governance.appoint", {"email": person.email}, slug=group.slug)
     assert [each.deputy_of for each in seats(session, person=person, ends_at=None)] == [None]
+
+
+def test_a_past_term_within_her_seat_does_not_end_it(office, make, group, chair):
+    other = make.BodySeat(body=group)
+    answers = {"email": chair.person.email} | term(-80, -20)
+    for deed, of in (("appoint", {"slug": group.slug}), ("hand_on_seat", {"id": other.id})):
+        page = office.fill(f"governance.{deed}", answers, expect=422, **of)
+        assert "Liv Moe still has a seat here" in page.select_one("#ends_on-error").text
+    assert chair.ends_at is None
+
+
+def test_a_forgotten_last_day_is_put_right_by_handing_on(office, session, make, group):
+    answers = {"email": make.Person().email} | term(-80, -20)
+    office.fill("governance.appoint", answers | {"ends_on": ""}, slug=group.slug)
+    office.fill("governance.appoint", answers | {"role": "chair"}, slug=group.slug, expect=422)
+    office.fill("governance.hand_on_seat", answers, id=seats(session)[0].id)
+    assert not seats(session, ends_at=None)
