@@ -5,7 +5,7 @@ from flask import Flask
 from portal.core.wording import Bilingual
 from portal.governance.votes import jobs, panels, personal_data, views
 from portal.governance.votes.audit_actions import BallotAction
-from portal.governance.votes.presentation import name_option
+from portal.governance.votes.presentation import name_candidate, name_option
 from portal.models import Ballot
 from portal.platform import audit
 
@@ -19,3 +19,4 @@ def init_app(app: Flask) -> None:
     panels.init_app()
     personal_data.init_app()
     app.jinja_env.filters["option"] = name_option
+    app.jinja_env.filters["candidate"] = name_candidate

@@ -5,6 +5,7 @@ from datetime import datetime
 
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.governance.letters import would_replace
+from portal.governance.votes.presentation import name_candidate
 from portal.governance.votes.protocols import TOO_FEW
 from portal.governance.votes.queries.electorate import VotingRight, turnout
 from portal.models import Ballot, BallotDeputy, BallotEntitlement, GovernanceAudience, Person
@@ -92,8 +93,9 @@ def candidacy_ended(ballot: Ballot, person: Person) -> Letter:
 
 def result_letters(ballot: Ballot, people: Iterable[Person]) -> list[Letter]:
     """Tell those who may vote, and the candidates, how a vote ended."""
-    elected = [each.person.name for each in ballot.options if each.elected and each.person]
-    values = {"title": Bilingual.of(ballot, "title"), "names": ", ".join(elected)}
+    elected = [name_candidate(each) for each in ballot.options if each.elected and each.person]
+    between = "; " if any("," in name for name in elected) else ", "
+    values = {"title": Bilingual.of(ballot, "title"), "names": between.join(elected)}
     text = N_("Elected: %(names)s.") if elected else N_("Nobody was elected.")
     if ballot.resolution:
         values["outcome"] = ballot.resolution.outcome

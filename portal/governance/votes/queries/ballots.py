@@ -62,7 +62,9 @@ def secret_ballots(meeting: BodyMeeting, *, actor: Actor) -> Sequence[Ballot]:
         Ballot.closes_at > begins,
     )
     in_order = rows.order_by(Ballot.opens_at, Ballot.id).limit(MOST_IN_MEETING)
-    people = joinedload(Ballot.options).joinedload(BallotOption.person)
+    people = joinedload(Ballot.options).options(
+        joinedload(BallotOption.person), joinedload(BallotOption.organisation)
+    )
     whole = in_order.options(people, joinedload(Ballot.resolution), joinedload(Ballot.seats_body))
     return db.session.scalars(whole).unique().all()
 
