@@ -1,5 +1,6 @@
 """Two people of one name are told apart."""
 
+import pytest
 from sqlalchemy import select
 
 from portal.extensions import db
@@ -39,3 +40,36 @@ def test_candidates_on_the_ballot_and_in_its_protocol(app, browser, session, mak
             db.session.scalar(select(Ballot)), [db.session.scalar(select(Person))]
         )
     assert letter.paragraphs[0].values["names"] == "Liv Moe (#2)"
+
+
+@pytest.mark.parametrize("is_office", [True, False])
+def test_lists_of_a_meeting_show_addresses_only_to_the_office(browser, make, is_office):
+    body, people = make.Body(), []
+    item = make.AgendaItem(meeting__body=body, meeting__starts_at=days(-0.01))
+    for name in ("Nordlys", "Havbris"):
+        firm = make.Organisation(display_name=name)
+        people.append(make.colleague(firm, name="Liv Moe"))
+        seat = make.BodySeat(body=body, person=people[-1], organisation=firm)
+        make.MeetingAttendance(meeting=item.meeting, seat=seat)
+    make.BodySeat(person__name="Liv Moe", body__audience="body", body__name_en="Takeover")
+    chair = make.BodySeat(body=body, role="chair").person
+    browser.sign_in(make.staff("membership") if is_office else chair)
+    for page in (
+        browser.get("governance.meeting_attendance", id=item.meeting.id),
+        browser.get("governance.step_out", id=item.id),
+        browser.get("governance.resolve", id=item.id),
+        browser.get("governance.propose_in_writing", slug=body.slug),
+    ):
+        assert (people[0].email in page.text) is is_office
+        assert ("Liv Moe, Havbris, Ordinary member (The board)" in page.text) is not is_office
+        assert "Takeover" not in page.text
+
+
+@pytest.mark.parametrize("deed", ["edit_strategy_action", "hand_over_strategy_action"])
+def test_the_owner_of_an_action_who_has_left_and_a_namesake(office, make, deed):
+    gone, other = make.Person(name="Liv Moe"), make.BodySeat(person__name="Liv Moe").person
+    action = make.StrategyAction(
+        owner=gone, aim__strategy__state="draft", aim__strategy__resolution=None
+    )
+    options = office.get(f"governance.{deed}", id=action.id).select("#owner_id option")
+    assert {f"Liv Moe, {each.email}" for each in (gone, other)} <= {each.text for each in options}

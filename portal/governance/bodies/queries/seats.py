@@ -1,6 +1,6 @@
 """Seats as pages and services read them."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import datetime
 from uuid import UUID
 
@@ -109,3 +109,17 @@ def leaders(body: Body, *, now: datetime) -> Sequence[Person]:
         BodySeat.body_id == body.id, BodySeat.role.in_(LEADING), *seat_counts(now=now)
     )
     return db.session.scalars(select(Person).where(Person.id.in_(led), *is_notified())).all()
+
+
+def addresses(ids: Collection[UUID], *, actor: Actor) -> dict[UUID, str]:
+    """Return the addresses of those of some people whom this person may see."""
+    people = db.session.scalars(Person.visible_to(actor).where(Person.id.in_(ids)))
+    return {person.id: person.email for person in people}
+
+
+def seats_of_people(ids: Collection[UUID], *, actor: Actor, now: datetime) -> Sequence[BodySeat]:
+    """Return some people's open seats that this person may know of, in their own bodies last."""
+    query = BodySeat.visible_to(actor).where(BodySeat.person_id.in_(ids), not_over(now=now))
+    whole = query.options(joinedload(BodySeat.body), joinedload(BodySeat.organisation))
+    seats = db.session.scalars(whole.order_by(BodySeat.starts_at.desc(), BodySeat.id))
+    return sorted(seats, key=lambda each: each.body_id in actor.body_ids)

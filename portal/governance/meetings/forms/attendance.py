@@ -11,6 +11,7 @@ from sqlalchemy import Row
 from wtforms import HiddenField
 from wtforms.fields import SelectChoice
 
+from portal.governance.bodies.namesakes import name_people
 from portal.governance.meetings.forms.fields import as_id
 from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries import members as member_queries
@@ -50,7 +51,10 @@ class AttendanceForm(BlankForm):
     def offer_seats(self, meeting: BodyMeeting) -> None:
         """Offer everybody who has a seat."""
         places = queries.places(meeting, that_day=True, now=request_time())
-        self.there.choices = [SelectChoice(each.seat.id, each.seat.person.name) for each in places]
+        names = name_people(each.seat.person for each in places)
+        self.there.choices = [
+            SelectChoice(each.seat.id, names[each.seat.person_id]) for each in places
+        ]
         self.away = {each.seat.id for each in places if each.presence is Presence.APOLOGIES}
         came = {Presence.COMING, Presence.PRESENT}
         # Where a seat was corrected since, what was noted stands with the person's earlier one.

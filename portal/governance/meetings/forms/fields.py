@@ -9,6 +9,7 @@ from wtforms import SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, Optional
 
+from portal.governance.bodies.namesakes import person_choices
 from portal.models import Body, BodyKind, GovernanceAudience, Person, Resolution, ResultRow
 from portal.platform.language import localized_text
 from portal.web.forms.fields import DayField, MarkedText, MaxLength, Prose, Trimmed, Validator
@@ -94,6 +95,4 @@ def resolution_choices(
 
 def people_choices(people: Sequence[Person | ResultRow]) -> list[SelectChoice]:
     """Return people as choices, after nobody."""
-    return [SelectChoice("", _("Nobody has to do anything"))] + [
-        SelectChoice(person.id, person.name) for person in people
-    ]
+    return [SelectChoice("", _("Nobody has to do anything")), *person_choices(people)]

@@ -10,6 +10,7 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, NumberRange, Optional, Regexp, StopValidation
 
 from portal.core.addresses import email_address
+from portal.governance.bodies.namesakes import person_choices
 from portal.governance.meetings import policy
 from portal.governance.meetings.forms.fields import (
     LINE,
@@ -217,7 +218,7 @@ class StepOutForm(BlankForm):
         if not policy.prepares_item(actor, item):
             del form.person_id, form.address
             return form
-        seated = [SelectChoice(person.id, person.name) for person in people_at(item.meeting)]
+        seated = person_choices(people_at(item.meeting))
         form.person_id.choices = [SelectChoice("", _("Choose somebody")), *seated]
         if not of_members(item.meeting):  # the assembly's people are too many for a list
             del form.address

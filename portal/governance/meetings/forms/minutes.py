@@ -12,6 +12,7 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, StopValidation
 
 from portal.core.errors import Clash, Mistake
+from portal.governance.bodies.namesakes import name_people, person_choices
 from portal.governance.bodies.queries.seats import people_in_charge
 from portal.governance.meetings.forms.fields import (
     as_id,
@@ -98,7 +99,7 @@ class OwnerForm(Form):
         form = cls(obj=queries.follow_up_of(resolution))
         out = queries.people_who_left(resolution)
         people = people_in_charge(now=request_time())
-        choices = [SelectChoice(row.id, row.name) for row in people if row.id not in out]
+        choices = [each for each in person_choices(people) if each.value not in out]
         if form.owner_id.object_data not in {choice.value for choice in choices}:
             choices.insert(0, SelectChoice("", _("Choose somebody.")))
         form.owner_id.choices = choices
@@ -114,13 +115,14 @@ class VoteOfReason:
             raise StopValidation(_("Choose how they voted, too."))
 
 
-def vote_fields(seats: Iterable[BodySeat]) -> dict[str, Field]:
+def vote_fields(seats: Sequence[BodySeat]) -> dict[str, Field]:
     """Ask, for each who had a vote, how they voted and why, if the minutes are to say so."""
     fields: dict[str, Field] = {}
+    labels = name_people(seat.person for seat in seats)
     for seat in seats:
         name = name_vote(seat.id)
         fields[name] = SelectField(
-            seat.person.name,
+            labels[seat.person_id],
             [VoteOfReason()],
             choices=choices(VOTES, ask=_("With the majority")),
             coerce=WordField(WrittenChoice),
@@ -165,8 +167,8 @@ class ResolutionForm(BlankForm):
         earlier = queries.replaceable(item.meeting.body_id, until=held_on, actor=current_actor())
         form.earlier = {each.id: each for each in earlier}
         form.replaces_id.choices = resolution_choices(form.earlier.values())
-        people = [row for row in people_in_charge(now=request_time()) if row.id not in there.out]
-        form.owner_id.choices = people_choices(people)
+        people = people_choices(people_in_charge(now=request_time()))
+        form.owner_id.choices = [each for each in people if each.value not in there.out]
         if not form.is_submitted():
             form.begin(item)
         return form

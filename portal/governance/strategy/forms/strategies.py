@@ -16,6 +16,7 @@ from wtforms.validators import (
 )
 
 from portal.core.dates import months_after
+from portal.governance.bodies.namesakes import person_choices
 from portal.governance.bodies.queries.seats import people_in_charge
 from portal.governance.strategy import rules
 from portal.governance.strategy.forms.texts import (
@@ -32,6 +33,7 @@ from portal.governance.strategy.service.strategies import ActionTerms, AimTerms,
 from portal.models import (
     Body,
     GovernanceAudience,
+    Person,
     Resolution,
     Strategy,
     StrategyAction,
@@ -161,11 +163,11 @@ class ActionForm(AimForm):
     target = Hundredths(_("Target"), render_kw=SIGNED_NUMBER)
     strategy: Strategy
 
-    def offer(self) -> Self:
-        """Offer people and bodies."""
-        people = {row.id: row.name for row in people_in_charge(now=request_time())}
+    def offer(self, *also: Person) -> Self:
+        """Offer bodies, those who can answer for an action, and `also` these people."""
+        people = people_in_charge(now=request_time())
         bodies = queries.bodies(actor=current_actor())
-        self.owner_id.choices = [SelectChoice(id, name) for id, name in people.items()]
+        self.owner_id.choices = person_choices([*people, *also])
         self.body_id.choices = [SelectChoice("", _("None"))] + [
             SelectChoice(body.id, localized_text(body, "name")) for body in bodies
         ]
@@ -237,14 +239,13 @@ class EditActionForm(Edited, ActionForm):
     def about(cls, *subjects: StrategyAction) -> Self:
         """Offer its owner, who may sit nowhere any more, and its body, which may be dissolved."""
         action = subjects[0]
-        form: Self = super().about(action).offer()
+        form: Self = super().about(action).offer(action.owner)
         form.strategy = action.aim.strategy
         if action.first_id:
             form.measure_en.description = _(
                 "Figures from the previous version carry over. To measure something else, remove"
                 " the action and add a new one."
             )
-        keep_choice(form.owner_id, action.owner_id, action.owner.name)
         if action.body:
             keep_choice(form.body_id, action.body.id, localized_text(action.body, "name"))
         return form
@@ -265,8 +266,7 @@ class OwnerForm(Form):
         """Offer whoever can."""
         form = cls(obj=action)
         people = people_in_charge(now=request_time())
-        form.owner_id.choices = [SelectChoice(row.id, row.name) for row in people]
-        keep_choice(form.owner_id, action.owner_id, action.owner.name)
+        form.owner_id.choices = person_choices([*people, action.owner])
         return form
 
 
