@@ -91,3 +91,15 @@ def test_who_sees_to_a_resolution_of_it_can_finish_that(office, make):
     for link in page.select("main a[href^='/']"):
         office.open("GET", link["href"])
     office.press("governance.resolution", "It is done", id=task.resolution.id)
+
+
+@pytest.mark.parametrize("view", ["strategy_version", "adopt_strategy", "adopt_first_strategy"])
+def test_a_draft_of_the_strategy_warns_of_an_action_that_it_drives(office, make, view):
+    action = make.StrategyAction(
+        body=make.Body(slug="board"), aim__strategy__state="draft", aim__strategy__resolution=None
+    )
+    id = action.aim.strategy.id
+    office.send("governance.dissolve_body", slug="board")
+    assert "was dissolved, but this draft" in office.get(f"governance.{view}", id=id).text
+    office.fill("governance.edit_strategy_action", {"body_id": ""}, id=action.id)
+    assert "was dissolved, but" not in office.get(f"governance.{view}", id=id).text
