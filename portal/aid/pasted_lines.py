@@ -77,7 +77,10 @@ WRONG = {
     "to_come": N_("Line %(line)s: “%(typed)s” has not come yet."),
     "sum": N_("Line %(line)s: “%(typed)s” is no sum above zero."),
     "too_much": N_("Line %(line)s: “%(typed)s” is more than %(most)s."),
-    "currency": N_("Line %(line)s: “%(typed)s” is neither kroner nor euro."),
+    "currency": N_("Line %(line)s: only NOK and EUR can be entered, but the line or its heading"
+                   " says “%(typed)s”."),
+    "which_currency": N_("Line %(line)s: “%(typed)s” leaves the currency open. Write NOK or EUR in"
+                         " the line’s currency cell."),
     "two_currencies": N_("Line %(line)s: “%(typed)s” has two currencies. Which is it?"),
     "rate": N_("Line %(line)s: the portal knows no exchange rate for %(typed)s. Write this sum in"
                " euro."),
@@ -281,7 +284,8 @@ def read_money(line: int, text: str, currency: str) -> tuple[int, str]:
         raise WrongLine(line, "too_much", text, most=language.number(LARGEST_SUM // 100))
     column_currency = CURRENCIES.get(currency.upper().rstrip("."))
     if column_currency is None:
-        raise WrongLine(line, "currency", currency)
+        is_open = "/" in currency and named_currencies(currency)
+        raise WrongLine(line, "which_currency" if is_open else "currency", currency)
     currencies = named_currencies(text)
     if currency or not currencies:
         currencies.add(column_currency)

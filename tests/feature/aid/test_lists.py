@@ -104,7 +104,7 @@ UNREADABLE = [
     ("Fjordlyd;31.12.2099;1;EUR;;x", "Line 1: “31.12.2099” has not come yet."),
     ("Fjordlyd;31.12.2025;-1;EUR;;x", "Line 1: “-1” is no sum above zero"),
     ("Fjordlyd;31.12.2025;310000014;NOK;;x", "Line 1: “310000014” is more than 100,000,000."),
-    ("Fjordlyd;31.12.2025;1;USD;;x", "neither kroner nor euro"),
+    ("Fjordlyd;31.12.2025;1;USD;;x", "only NOK and EUR can be entered"),
     ("Fjordlyd;31.12.2025;1", "Line 1 has to have six cells, and has 3:"),
     ("Fjordlyd;31.12.2025;kr 300;EUR;;x", "Line 1: “kr 300 EUR” has two currencies."),
     ("Fjordlyd;31.12.2025;€ 300;NOK;;x", "Line 1: “€ 300 NOK” has two currencies."),

@@ -112,18 +112,18 @@ def test_a_sum_has_its_own_currency_or_its_headings(office, session, heading, ce
 @pytest.mark.parametrize(
     ("heading", "cells", "reason"),
     [
-        ("Amount (USD)", "50 000;", "“USD” is neither kroner nor euro"),
-        ("Beløp (svenske kroner)", "50 000;", "“SEK” is neither kroner nor euro"),
-        ("Amount (Danish kroner)", "50 000;", "“DKK” is neither kroner nor euro"),
-        ("Beløp i dollar", "50 000;", "“USD” is neither kroner nor euro"),
-        ("Beløp i pund", "50 000;", "“GBP” is neither kroner nor euro"),
-        ("Amount (CHF)", "50 000;", "“CHF” is neither kroner nor euro"),
-        ("Beløp (TSEK)", "50;", "“SEK” is neither kroner nor euro"),
-        ("Beløp (NOK/EUR)", "50 000;", "“EUR/NOK” is neither kroner nor euro"),
+        ("Amount (USD)", "50 000;", "its heading says “USD”"),
+        ("Beløp (svenske kroner)", "50 000;", "its heading says “SEK”"),
+        ("Amount (Danish kroner)", "50 000;", "its heading says “DKK”"),
+        ("Beløp i dollar", "50 000;", "its heading says “USD”"),
+        ("Beløp i pund", "50 000;", "its heading says “GBP”"),
+        ("Amount (CHF)", "50 000;", "its heading says “CHF”"),
+        ("Beløp (TSEK)", "50;", "its heading says “SEK”"),
+        ("Beløp (NOK/EUR)", "50 000;", "“EUR/NOK” leaves the currency open"),
         ("Beløp (NOK)", "50 000;EUR", "has two currencies"),
         ("Beløp (EUR)", "50 000;NOK", "has two currencies"),
         ("Beløp (kr)", "50k;EUR", "has two currencies"),
-        ("Amount (USD)", "50 000;NOK", "“USD” is neither kroner nor euro"),
+        ("Amount (USD)", "50 000;NOK", "its heading says “USD”"),
     ],
 )
 def test_a_heading_in_another_currency_stops_the_line(office, session, heading, cells, reason):
