@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from portal.core.amounts import FOREIGN_CURRENCIES, named_currencies, without_euro
+from portal.core.amounts import foreign_currencies, named_currencies, without_euro
 from portal.core.dates import ASK, MONTH_FIRST, find_day_order, is_meant, read_day
 from portal.core.wording import N_, Sentence
 from portal.models import Organisation
@@ -46,9 +46,10 @@ UNITS = {
         r"\b1[ .,]?000\b|['’]000|\b(?:tusen|thousand|[kt](?:kr|nok|eur)\b)", re.IGNORECASE
     ),
     "mill": re.compile(r"\b(?:mill|m(?:kr|nok|eur)\b)", re.IGNORECASE),
-    **FOREIGN_CURRENCIES,
-    # Kroner are Norwegian unless the word before makes them Swedish or Danish.
-    "NOK": re.compile(r"\b[kmt]?nok\b|(?<!nske )(?<!ish )\b[kmt]?kr(?:oner)?\b", re.IGNORECASE),
+    # Kroner are Norwegian unless the word before makes them Swedish, Danish or Icelandic.
+    "NOK": re.compile(
+        r"\b[kmt]?nok\b|(?<![nd]ske )(?<!ish |dic )\b[kmt]?kr(?:oner)?\b", re.IGNORECASE
+    ),
 }
 SCALES = ("tusen", "mill")
 #: A title that says so of all sums: “Alle beløp i 1000 kr”.
@@ -151,7 +152,7 @@ def read_rows(text: str) -> Iterator[tuple[int, Sequence[str]]]:
             order = order_columns(cells) if sum(map(bool, cells)) > 1 else order
             units |= find_units(cells, order)
             continue
-        in_body, unit = True, " ".join(each for each in UNITS if each in units)
+        in_body, unit = True, " ".join(sorted(units))
         yield number, in_order(cells, order, unit) if len(cells) == COLUMNS else cells
 
 
@@ -162,6 +163,7 @@ def find_units(cells: Sequence[str], order: Sequence[int]) -> set[str]:
     else:
         text = " ".join(ALL_SUMS.findall("".join(cells)))
     units = {unit for unit, pattern in UNITS.items() if pattern.search(text)}
+    units |= foreign_currencies(text)
     return units - {"NOK"} if KRONER_IN_PASSING.search(text) else units
 
 

@@ -1,7 +1,12 @@
 """Numbers and amounts of money as people type them, the Norwegian way and the English."""
 
 import re
+from datetime import date
 from decimal import Decimal
+from functools import cache
+
+from babel.core import get_global
+from babel.numbers import get_territory_currencies
 
 #: The spaces and marks that people and spreadsheets put between figures, and Word’s dashes.
 GAPS = str.maketrans("\u2212\u2013\u2014", "---", " \t\u00a0\u202f\u2009'’")
@@ -35,8 +40,15 @@ FOREIGN_CURRENCIES = {
         "SEK": "svenske kr|swedish kr",
         "DKK": "danske kr|danish kr",
         "CHF": r"francs?\b",
+        "ISK": "islandske kr|icelandic kr",
+        "PLN": "z[lł]oty",
+        "JPY": r"\byen\b",
     }.items()
 }
+#: What may be the code of a rarer currency: in capitals, or alone in brackets.
+POSSIBLE_CODE = re.compile(r"(?<![^\W\d_])[kmtKMT]?([A-Z]{3})(?![^\W\d_])|\(([A-Za-z]{3})\)")
+#: Codes of currencies that are far more often words.
+ORDINARY_WORDS = {"ALL", "TOP"}
 #: An amount with the sign or name of a foreign currency before or behind it.
 WITH_CURRENCY = {
     code: re.compile(
@@ -86,9 +98,26 @@ def named_currencies(text: str) -> set[str]:
     return {code for code, name in CURRENCIES.items() if name.search(text)}
 
 
+@cache
+def _foreign_codes() -> set[str]:
+    """Return the codes of recent currencies. Older ones, such as ESA, mean other things now."""
+    return {
+        code
+        for territory in get_global("territory_currencies")
+        for code in get_territory_currencies(territory, date(2020, 1, 1), date.max)
+    } - {"NOK", *ORDINARY_WORDS}
+
+
+def foreign_currencies(text: str) -> set[str]:
+    """Return the currencies other than Norwegian kroner that a text names."""
+    codes = {"".join(groups).upper() for groups in POSSIBLE_CODE.findall(text)}
+    common = {code for code, name in FOREIGN_CURRENCIES.items() if name.search(text)}
+    return common | (codes & _foreign_codes())
+
+
 def names_foreign_currency(text: str) -> bool:
-    """Say whether an amount names a common currency other than Norwegian kroner."""
-    return any(name.search(text) for name in FOREIGN_CURRENCIES.values())
+    """Say whether an amount names a currency other than Norwegian kroner."""
+    return bool(foreign_currencies(text))
 
 
 def without_euro(text: str) -> str:
