@@ -8,7 +8,7 @@ from hashlib import sha256
 from typing import Any
 
 from portal.core.addresses import is_web_address
-from portal.core.amounts import named_currencies
+from portal.core.amounts import foreign_currencies, named_currencies
 from portal.core.diff import Piece, compare
 from portal.core.wording import N_, InZone, Sentence
 from portal.models import Application, ApplicationState, Question, QuestionKind
@@ -62,7 +62,7 @@ def format_error(question: Question, value: Any) -> Sentence | None:
     if too_much := length_error(question.kind, str(value)):
         return too_much
     currency = currency_of(question)
-    if currency and named_currencies(str(value)) - {currency}:
+    if currency and (named_currencies(str(value)) | foreign_currencies(str(value))) - {currency}:
         return Sentence(OTHER_CURRENCY, {"currency": currency, "typed": shorten_text(str(value))})
     checks = {
         QuestionKind.NUMBER: (is_number, NOT_A_NUMBER),

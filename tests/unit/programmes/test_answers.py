@@ -73,7 +73,8 @@ def test_a_choice_that_is_gone_is_no_answer(kind, gone):
 def test_money_of_another_currency_is_not_taken_for_ours(question):
     euro = make_question(**question, unit="EUR")
     assert answer_values.read(euro, "€ 5 000") == answer_values.read(euro, "5000 EUR") == "5000"
-    for currency, typed in (("EUR", "5000 kr"), ("NOK", "5000 €")):
+    others = ("NOK", "$5000"), ("NOK", "5000 dollar"), ("EUR", "5000 CZK")
+    for currency, typed in (("EUR", "5000 kr"), ("NOK", "5000 €"), *others):
         kept = answer_values.read(make_question(**question, unit=currency), typed)
         reason = answer_rules.format_error(make_question(**question, unit=currency), kept)
         assert reason.text == "Write the amount in %(currency)s. You wrote “%(typed)s”."
