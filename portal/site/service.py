@@ -171,6 +171,8 @@ def change_cluster(
     """Give the cluster another name, place, sender, language, zone or logo."""
     before = {name: getattr(cluster, name) for name in asdict(details)}
     require_version(cluster, version, theirs=before)
+    if before == asdict(details) and not logo:
+        return
     for name, value in asdict(details).items():
         setattr(cluster, name, value)
     save_logo(cluster, logo, actor=actor)

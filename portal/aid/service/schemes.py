@@ -81,6 +81,8 @@ def edit(
     db.session.refresh(scheme, with_for_update=True)
     former = {name: getattr(scheme, name) for name in FIELDS}
     require_version(scheme, version, theirs=former)
+    if all(words[name] == former[name] for name in FIELDS):
+        return
     # Notices and lines for the register of earlier grants go on quoting these.
     about = About(details={"former": former, **audit.in_both("part", describe_limits(scheme))})
     for name in FIELDS:

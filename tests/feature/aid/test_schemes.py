@@ -220,3 +220,10 @@ def test_a_stored_amount_shows_both_its_decimals(browser, make, staff):
     browser.sign_in(staff)
     page = browser.get("aid.edit_scheme", id=make.AidScheme(ceiling=40_000_50).id)
     assert page.select_one("#ceiling")["value"] == "40000.50"
+
+
+def test_a_basis_saved_unchanged_gets_no_history(browser, make, staff):
+    scheme = make.AidScheme()
+    browser.sign_in(staff)
+    browser.fill("aid.edit_scheme", {}, id=scheme.id)
+    assert not browser.get("aid.edit_scheme", id=scheme.id).select("#timeline li")

@@ -284,3 +284,9 @@ def test_of_two_who_open_the_portal_at_once_exactly_one_does(code, empty):
         1,
         1,
     ]
+
+
+def test_details_saved_unchanged_get_no_history(browser, make, session):
+    browser.sign_in(make.staff("administrator"))
+    browser.fill("site.edit_cluster", {})
+    assert not session.scalar(select(AuditEvent).where(AuditEvent.action == "cluster.changed"))
