@@ -10,6 +10,7 @@ from sqlalchemy import select, update
 
 from portal.aid.audit_actions import AidAction
 from portal.aid.wording import translated_text
+from portal.core.errors import Mistake
 from portal.core.slugs import distinct, slug
 from portal.core.wording import N_, Bilingual, Money, Sentence
 from portal.extensions import db
@@ -42,6 +43,7 @@ FIRST: Mapping[str, Mapping[str, Any]] = {
     },
 }
 FORMER_LIMITS = N_("Before: ceiling %(ceiling)s, years %(years)s, days to register %(days)s.")
+NAME_TAKEN = Sentence(N_("There is a legal basis with this name already."))
 HEADINGS = (
     N_("Organisation number"), N_("Organisation"), N_("Who gave it"), N_("Granted on"), N_("Euro"),
     N_("Kroner"), N_("Instrument"), N_("Legal basis"), N_("For what"), N_("Register by"),
@@ -61,6 +63,7 @@ def add(words: Mapping[str, Any], *, id: UUID | None, actor: Actor, now: datetim
     """Add a legal basis that aid is granted on; sent twice, it is there once."""
     if id and (here := db.session.get(AidScheme, id)):
         return here
+    require_free_names(words, former={})
     used_keys = db.session.scalars(select(AidScheme.key)).all()
     key = distinct(slug(words["name_en"], between="_") or "basis", used_keys, between="_")
     scheme = AidScheme(id=id, key=key, created_at=now, **{name: words[name] for name in FIELDS})
@@ -83,11 +86,20 @@ def edit(
     require_version(scheme, version, theirs=former)
     if all(words[name] == former[name] for name in FIELDS):
         return
+    require_free_names(words, former=former)
     # Notices and lines for the register of earlier grants go on quoting these.
     about = About(details={"former": former, **audit.in_both("part", describe_limits(scheme))})
     for name in FIELDS:
         setattr(scheme, name, words[name])
     audit.record(AidAction.SCHEME_EDITED, scheme, actor=actor, now=now, about=about)
+
+
+def require_free_names(words: Mapping[str, Any], *, former: Mapping[str, Any]) -> None:
+    """Refuse a new name that another legal basis has, offered or not. Raises Mistake."""
+    for field in ("name_en", "name_nb"):
+        taken = {name.casefold() for name in db.session.scalars(select(getattr(AidScheme, field)))}
+        if words[field].casefold() in taken - {former.get(field, "").casefold()}:
+            raise Mistake(field, NAME_TAKEN)
 
 
 def describe_limits(scheme: AidScheme) -> Bilingual:

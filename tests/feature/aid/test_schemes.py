@@ -31,7 +31,7 @@ def test_staff_add_a_legal_basis_with_a_ceiling_of_its_own(browser, session, mak
     make.AidHistory(organisation_id=company.id)
     browser.sign_in(staff)
     fairs = {
-        "name_en": "Small aid", "name_nb": "Fiskeri", "basis_en": "A law", "basis_nb": "En lov",
+        "name_en": "Small-aid", "name_nb": "Fiskeri", "basis_en": "A law", "basis_nb": "En lov",
         "ceiling": "30 000",
     }  # fmt: skip
     assert "edit the old basis instead" in browser.get("aid.add_scheme").text
@@ -227,3 +227,22 @@ def test_a_basis_saved_unchanged_gets_no_history(browser, make, staff):
     browser.sign_in(staff)
     browser.fill("aid.edit_scheme", {}, id=scheme.id)
     assert not browser.get("aid.edit_scheme", id=scheme.id).select("#timeline li")
+
+
+@pytest.mark.parametrize("field", ["name_en", "name_nb"])
+def test_a_basis_cannot_take_the_name_of_another(browser, make, staff, field):
+    make.AidScheme(**{field: "Støtte"}, archived_at=clock.now())
+    law = {"name_en": "Fairs", "name_nb": "Messer", "basis_en": "A law", "basis_nb": "En lov"}
+    law |= {"ceiling": "1000", field: "STØTTE"}
+    browser.sign_in(staff)
+    added = browser.fill("aid.add_scheme", law, expect=422)
+    edited = browser.fill("aid.edit_scheme", law, id=make.AidScheme().id, expect=422)
+    for page in added, edited:
+        assert "with this name already" in page.select_one(f"#{field}-error").text
+
+
+def test_bases_that_share_a_name_can_still_be_edited(browser, session, make, staff):
+    make.AidScheme()
+    browser.sign_in(staff)
+    browser.fill("aid.edit_scheme", {"years": "5"}, id=make.AidScheme().id)
+    assert sorted(session.scalars(select(AidScheme.years))) == [3, 5]
