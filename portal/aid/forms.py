@@ -12,13 +12,7 @@ from flask_babel import LazyString, gettext, ngettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, Field, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import (
-    InputRequired,
-    NumberRange,
-    Optional,
-    Regexp,
-    ValidationError,
-)
+from wtforms.validators import InputRequired, Optional, Regexp, ValidationError
 
 from portal.aid.pasted_lines import (
     LARGEST_SUM,
@@ -45,7 +39,16 @@ from portal.platform.exchange_rates import EURO, KRONER, rate_on
 from portal.platform.language import day, localized_text, money, translate_sentence
 from portal.platform.tokens import digest
 from portal.web.forms.choices import distinct_names
-from portal.web.forms.fields import DayField, Label, MaxLength, NewKey, Prose, Trimmed, WholeField
+from portal.web.forms.fields import (
+    Between,
+    DayField,
+    Label,
+    MaxLength,
+    NewKey,
+    Prose,
+    Trimmed,
+    WholeField,
+)
 from portal.web.forms.form import BlankForm, Edited, Form, SeenFingerprint
 from portal.web.forms.organisations import OrganisationField
 from portal.web.money import KronerField
@@ -53,10 +56,7 @@ from portal.web.money import KronerField
 ROOM = N_("%(scheme)s: room for %(left)s")
 NAME_THE_LAW = InputRequired(_("Name the law or the regulation."))
 WORDS = MaxLength(LONGEST_TEXT)
-REASON = [
-    InputRequired(_("Write why.")),
-    MaxLength(1000),
-]
+REASON = [InputRequired(_("Write why.")), MaxLength(1000)]
 
 
 class Sum(KronerField):
@@ -471,11 +471,11 @@ class SchemeForm(Form):
     basis_nb = Trimmed(_("Legal basis, in Norwegian"), [NAME_THE_LAW, WORDS])
     ceiling = EuroSum(_("Ceiling, in euro"), [InputRequired(_("Write an amount.")), above_zero])
     years = WholeField(
-        _("Over how many years"), [InputRequired(_("Write a number.")), NumberRange(min=1, max=10)]
+        _("Over how many years"), [InputRequired(_("Write a number.")), Between(1, 10)]
     )
     register_days = WholeField(
         _("Working days until it must be registered"),
-        [InputRequired(_("Write a number.")), NumberRange(min=1, max=260)],
+        [InputRequired(_("Write a number.")), Between(1, 260)],
     )
 
     @classmethod

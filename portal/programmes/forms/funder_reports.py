@@ -56,7 +56,11 @@ class BudgetForm(Form):
 
     title = Trimmed(_("On what?"), TITLE)
     year = WholeField(
-        _("Year"), [InputRequired(_("Write a year.")), NumberRange(min=2000, max=2199)]
+        _("Year"),
+        [
+            InputRequired(_("Write a year.")),
+            NumberRange(min=2000, max=2199, message=_("Write a year from 2000 to 2199.")),
+        ],
     )
     amount = Sum(_("How much, in kroner?"), [InputRequired(_("Write an amount."))])
 

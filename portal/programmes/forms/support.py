@@ -6,12 +6,7 @@ from typing import Self
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, Field, FieldList, FormField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import (
-    InputRequired,
-    NumberRange,
-    StopValidation,
-    ValidationError,
-)
+from wtforms.validators import InputRequired, StopValidation, ValidationError
 
 from portal.aid.forms import ASK_FIRST, DECLARED_TO_STAFF, REASON, EuroSum
 from portal.aid.queries.ledger import all_schemes, schemes
@@ -21,7 +16,7 @@ from portal.programmes.forms.offers import AcceptForm
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.support import PlaceUse, UnusedAid
 from portal.programmes.rules.support import SupportKind, SupportLine, support_lines
-from portal.web.forms.fields import MaxLength, NewKey, Trimmed, WholeField
+from portal.web.forms.fields import Between, MaxLength, NewKey, Trimmed, WholeField
 from portal.web.forms.form import EditedVersion, Form
 from portal.web.forms.words import choices
 from portal.web.money import KronerField
@@ -57,7 +52,7 @@ class SupportLineForm(Form):
     kind = SelectField(_("What"), choices=choices(SupportKind))
     title_en = Trimmed(_("More about it, in English"), [TITLE])
     title_nb = Trimmed(_("More about it, in Norwegian"), [TITLE])
-    quantity = WholeField(_("How many"), [require_quantity, NumberRange(min=0, max=10_000)])
+    quantity = WholeField(_("How many"), [require_quantity, Between(0, 10_000)])
     worth = KronerField(_("What one is worth, in kroner"), [require_worth])
     price = KronerField(_("What the company pays for one"))
     scheme = SelectField(_("Legal basis"))
@@ -144,7 +139,7 @@ class MoreHoursForm(Form):
 
     number = WholeField(
         _("How many more hours?"),
-        [InputRequired(_("Write a number.")), NumberRange(min=1, max=1_000)],
+        [InputRequired(_("Write a number.")), Between(1, 1_000)],
     )
     declared = BooleanField(DECLARED_TO_STAFF, validators=[InputRequired(ASK_FIRST)])
     key = NewKey()
@@ -160,7 +155,7 @@ class MoreMonthsForm(MoreHoursForm):
 
     number = WholeField(
         _("How many more months?"),
-        [InputRequired(_("Write a number.")), NumberRange(min=1, max=1_000)],
+        [InputRequired(_("Write a number.")), Between(1, 1_000)],
     )
 
 
@@ -169,7 +164,7 @@ class DeskForm(Form):
 
     months = WholeField(
         _("For how many months has it had a desk?"),
-        [InputRequired(_("Write a number.")), NumberRange(min=0, max=1_000)],
+        [InputRequired(_("Write a number.")), Between(0, 1_000)],
         description=_("All months so far. Two desks for a month are two months."),
     )
 

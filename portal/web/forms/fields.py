@@ -11,7 +11,7 @@ from uuid_utils.compat import uuid7
 from wtforms import Field, HiddenField, IntegerField, StringField, TextAreaField
 from wtforms.fields import DateField
 from wtforms.form import BaseForm
-from wtforms.validators import Length, ValidationError
+from wtforms.validators import Length, NumberRange, ValidationError
 
 from portal.core.amounts import read_number
 from portal.core.dates import is_meant, read_day
@@ -138,6 +138,19 @@ class MaxLength(Length):  # type: ignore[misc]  # WTForms has no type hints
         if len(field.data or "") > self.max:
             message = gettext("Write at most %(most)s characters.", most=number(self.max))
             raise ValidationError(message)
+
+
+class Between(NumberRange):  # type: ignore[misc]  # WTForms has no type hints
+    """Limit a number at both ends."""
+
+    def __init__(self, least: int, most: int) -> None:
+        super().__init__(min=least, max=most)
+
+    def __call__(self, _form: BaseForm, field: Field) -> None:
+        """Refuse any other, with the limits as their reader writes them."""
+        if field.data is None or not self.min <= field.data <= self.max:
+            limits = {"least": number(self.min), "most": number(self.max)}
+            raise ValidationError(gettext("Write a number from %(least)s to %(most)s.", **limits))
 
 
 class OneLanguage:

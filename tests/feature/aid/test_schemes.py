@@ -246,3 +246,13 @@ def test_bases_that_share_a_name_can_still_be_edited(browser, session, make, sta
     browser.sign_in(staff)
     browser.fill("aid.edit_scheme", {"years": "5"}, id=make.AidScheme().id)
     assert sorted(session.scalars(select(AidScheme.years))) == [3, 5]
+
+
+@pytest.mark.parametrize(
+    ("years", "error"),
+    [("0", "from 1 to 10."), ("11", "from 1 to 10."), ("three", "Write a whole number")],
+)
+def test_wrong_years_are_refused_in_our_words(browser, make, staff, years, error):
+    browser.sign_in(staff)
+    page = browser.fill("aid.edit_scheme", {"years": years}, id=make.AidScheme().id, expect=422)
+    assert error in page.select_one("#years-error").text

@@ -6,7 +6,7 @@ from typing import Self
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, NumberRange, Optional, Regexp, ValidationError
+from wtforms.validators import InputRequired, Optional, Regexp, ValidationError
 
 from portal.core.errors import present
 from portal.members.accounts.forms.fields import line_field, text_field
@@ -17,7 +17,7 @@ from portal.models import EndReason, Membership, MembershipTier, MembershipYear,
 from portal.platform import cluster
 from portal.platform.auth.who import request_time
 from portal.platform.language import localized_text
-from portal.web.forms.fields import DayField, Label, Validator, WholeField
+from portal.web.forms.fields import Between, DayField, Label, Validator, WholeField
 from portal.web.forms.form import EditedVersion, Form
 from portal.web.forms.words import WordField, choices
 
@@ -148,7 +148,7 @@ class TierForm(Form):
     name_nb = line_field(_("Name in Norwegian"), InputRequired(_("Write a name.")))
     rank = WholeField(
         _("Place in the list"),
-        [InputRequired(_("Write a number.")), NumberRange(min=1, max=99)],
+        [InputRequired(_("Write a number.")), Between(1, 99)],
         default=rank_of_newest,
         description=_(
             "1 is the highest. Members read the news for every kind in the same place or further"
@@ -163,12 +163,12 @@ class TierForm(Form):
     about_nb = text_field(_("Who it is for, in Norwegian"), most=600)
     seats = WholeField(
         _("People who may take part"),
-        [Optional(), NumberRange(min=1, max=9999)],
+        [Optional(), Between(1, 9999)],
         description=_("Left empty, there is no limit."),
     )
     votes = WholeField(
         _("Votes in the members’ assembly"),
-        [InputRequired(_("Write a number.")), NumberRange(min=0, max=99)],
+        [InputRequired(_("Write a number.")), Between(0, 99)],
         description=_(
             "More than one counts only where the terms of membership count votes by kind."
         ),

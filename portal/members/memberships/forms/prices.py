@@ -4,7 +4,7 @@ from typing import Self
 
 from flask_babel import lazy_gettext as _
 from wtforms import SelectField
-from wtforms.validators import InputRequired, NumberRange, Optional
+from wtforms.validators import InputRequired, Optional
 
 from portal.members.accounts.forms.fields import text_field
 from portal.members.memberships.queries.prices import default_promise, terms
@@ -12,7 +12,7 @@ from portal.members.memberships.service.prices import PriceTerms, PromiseTerms
 from portal.models import PriceBand, TierPrice, VatCode
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.cluster import today
-from portal.web.forms.fields import DayField, WholeField
+from portal.web.forms.fields import Between, DayField, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
 from portal.web.money import KronerField
@@ -90,12 +90,12 @@ class PromiseForm(Edited, Form):
 
     promised_days = WholeField(
         _("They have an answer within so many days"),
-        [InputRequired(_("Write a number.")), NumberRange(min=1, max=365)],
+        [InputRequired(_("Write a number.")), Between(1, 365)],
         description=_("Counted from the day on which an application is sent."),
     )
     answer_days = WholeField(
         _("They may take so many days to answer a question"),
-        [InputRequired(_("Write a number.")), NumberRange(min=15, max=365)],
+        [InputRequired(_("Write a number.")), Between(15, 365)],
         description=_("After that the application is taken as withdrawn. They are reminded."),
     )
     who_en = text_field(_("Who can join, in English"), most=1000)
