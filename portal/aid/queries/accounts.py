@@ -43,10 +43,10 @@ from portal.models import (
     OfferState,
     Organisation,
     Participation,
-    ParticipationState,
     ResultRow,
     StaffRole,
 )
+from portal.models.programmes.cohorts import never_began
 from portal.platform.cluster import aid_years
 from portal.platform.exchange_rates import EURO, has_rate
 from portal.platform.paging import Order, PageOfRows, page
@@ -236,16 +236,16 @@ def places_without_worth(*, today: date) -> Select[UUID]:
     """Select the places that companies got and of which nobody entered what they are worth.
 
     Whoever came by an offer signed that; whoever was taken in has an agreement of its own.
-    Whoever stayed to the end without signing it had the place all the same.
+    Whoever began, and finished or left without signing it, had the place all the same.
     A cohort is left out once its aid counts on no legal basis.
     """
     recent = select(Cohort.id).where(Cohort.ends_on >= years_before(today, aid_years()))
     by_offer = and_(Participation.application_id.is_not(None), Participation.agreement_id.is_(None))
     signed = or_(by_offer, Participation.signed_at.is_not(None))
-    to_the_end = ParticipationState.GRADUATED, ParticipationState.FINISHED
-    stayed = and_(Participation.agreement_id.is_not(None), Participation.state.in_(to_the_end))
+    is_over = Participation.left_on.is_not(None)
+    took_part = and_(Participation.agreement_id.is_not(None), is_over, ~never_began())
     query = select(Participation.id).where(Participation.cohort_id.in_(recent))
-    return query.where(signed | stayed, has_no_aid())
+    return query.where(signed | took_part, has_no_aid())
 
 
 def places_to_value(*, today: date) -> Sequence[ResultRow]:

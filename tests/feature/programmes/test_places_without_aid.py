@@ -122,3 +122,21 @@ def test_the_worth_is_asked_of_a_place_kept_to_its_end_unsigned(
     worth = {"purpose": "A desk", "currency": "EUR", "amount": "1200"}
     browser.fill("aid.enter_earlier", worth, slug=company.slug, place=place.id)
     assert not places_to_value(browser, team)
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("state", ["active", "paused", "onboarding"])
+def test_the_worth_of_a_place_left_unsigned_is_asked_if_it_began(
+    browser, make, team, cohort, company, state
+):
+    agreement = make.Agreement(cohort_id=cohort.id, support=[DESK | {"price": 0}])
+    place = make.Participation(
+        cohort=cohort, organisation=company, state=state, agreement=agreement
+    )
+    browser.sign_in(team)
+    browser.fill("programmes.end_participation", {"reason": "Sold."}, id=place.id)
+    assert bool(places_to_value(browser, team)) is (state != "onboarding")
+    worth = {"purpose": "A desk", "currency": "EUR", "amount": "1200"}
+    browser.fill("aid.enter_earlier", worth, slug=company.slug, place=place.id)
+    assert not places_to_value(browser, team)
+    browser.get("programmes.settle_aid", id=place.id)
