@@ -31,6 +31,8 @@ from portal.programmes.rules.cohorts import PRESENT
 
 #: So many fit on a page; nobody has more in a few weeks.
 MOST = 200
+#: A mentor's week leads back to so many times.
+MOST_REPORTED = 50
 #: No session is longer; this bounds the search for overlaps.
 LONGEST = timedelta(days=1)
 #: How far ahead a desk looks, and how long desks and calendars keep what is over.
@@ -182,6 +184,17 @@ def sessions_to_report(mentor: Mentor, *, now: datetime) -> Sequence[MentorSessi
         MentorSession.mentor_said.is_(None),
     )
     return db.session.scalars(statement).all()
+
+
+def reported_sessions(mentor: Mentor) -> Sequence[MentorSession]:
+    """Return the last times of a mentor that were held or missed, the newest first."""
+    statement = (
+        select(MentorSession)
+        .where(MentorSession.mentor_id == mentor.id, MentorSession.state.in_(REPORTED))
+        .options(joinedload(MentorSession.participation).joinedload(Participation.organisation))
+        .order_by(MentorSession.starts_at.desc(), MentorSession.id)
+    )
+    return db.session.scalars(statement.limit(MOST_REPORTED)).all()
 
 
 def free_and_unconfirmed(

@@ -17,7 +17,9 @@ from portal.models import (
     Mentoring,
     MentorSession,
     Milestone,
+    Organisation,
     Participation,
+    ResultRow,
     SessionState,
 )
 from portal.programmes.queries.mentors import CONFIRMED, GOES_ON, counts_for_mentoring
@@ -60,6 +62,19 @@ def mentorings_of_mentor(mentor: Mentor) -> Sequence[Mentoring]:
     """
     mentorings = open_mentorings(Mentoring.mentor_id == mentor.id, Participation.left_on.is_(None))
     return sorted(mentorings, key=lambda each: (each.began_on, each.id))
+
+
+def earlier_mentorings(mentor: Mentor) -> Sequence[ResultRow]:
+    """Return the companies that a mentor followed, and until when, the latest first."""
+    until = func.coalesce(Mentoring.ended_on, Participation.left_on).label("until")
+    statement = (
+        select(Mentoring.id, Organisation.display_name, until)
+        .join(Mentoring.participation)
+        .join(Participation.organisation)
+        .where(Mentoring.mentor_id == mentor.id, ~GOES_ON)
+        .order_by(until.desc(), Mentoring.id)
+    )
+    return db.session.execute(statement.limit(MOST)).all()
 
 
 def own_mentorings(actor: Actor) -> Sequence[Mentoring]:

@@ -91,6 +91,8 @@ def week(mentor: Mentor) -> ResponseReturnValue:
         agreed=session_queries.last_agreed(mentor, now=now),
         companies=companies,
         spent=mentoring_queries.minutes_spent(companies),
+        earlier=mentoring_queries.earlier_mentorings(mentor),
+        reported=session_queries.reported_sessions(mentor),
     )
 
 
