@@ -8,6 +8,10 @@ from portal.web.panels import Line
 
 ASKED = (N_("Would you read applications?"), N_("“%(call)s”. Say how many, or that you cannot."))
 IN = (N_("Your reviews are in"), N_("“%(call)s”. You can change them until the team has decided."))
+SAID_YES = (
+    N_("You said yes to reading applications"),
+    N_("“%(call)s”. Nothing to read yet. You can still change your answer."),
+)
 READ_ONE = N_("Read one application")
 ONE_WAITS = N_("“%(call)s”. It waits for your review.")
 READ = (N_("Read %(number)s applications"), N_("“%(call)s”. They wait for your review."))
@@ -17,8 +21,8 @@ WAIT_FOR_TEAM = N_("“%(call)s”. Reviewers wait to hear whether they may read
 def review_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about a stage in which somebody owes an answer or reviews, or gave them."""
     values = {"call": Bilingual.of(row, "title"), "number": row.unread}
-    if row.changeable and not row.unread:
-        done, why = IN
+    if row.stands_by or (row.changeable and not row.unread):
+        done, why = SAID_YES if row.stands_by else IN
         return Line(
             title=Sentence(done),
             why=Sentence(why, values),

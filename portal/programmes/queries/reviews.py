@@ -457,7 +457,7 @@ def any_review(id: UUID, *, actor: Actor) -> Review:
 
 
 def select_owed_reviews(actor: Actor, *, now: datetime) -> AnySelect:
-    """Select the stages in which somebody was asked to read, has to, or may change reviews."""
+    """Select the stages in which somebody is asked to read, will, has to, or may change reviews."""
     unread = (
         select(func.count(Review.id))
         .join(Review.application)
@@ -473,15 +473,21 @@ def select_owed_reviews(actor: Actor, *, now: datetime) -> AnySelect:
         .correlate(Reviewer)
         .exists()
     )
+    stands_by = and_(
+        Reviewer.state == ReviewerState.READY,
+        or_(CallStage.reviews_due_at.is_(None), CallStage.reviews_due_at > now),
+        ~select(Review.id).where(Review.reviewer_id == Reviewer.id).correlate(Reviewer).exists(),
+    )
     return (
         select(
             Reviewer.id, Reviewer.created_at, CallStage.reviews_due_at, Call.title_en,
             Call.title_nb, unread.label("unread"), changeable.label("changeable"),
+            stands_by.label("stands_by"),
         )
         .join(Reviewer.stage)
         .join(CallStage.call)
         .where(Reviewer.person_id == actor.id, Call.state == CallState.PUBLISHED)
-        .where(or_(Reviewer.state == ReviewerState.INVITED, unread > 0, changeable))
+        .where(or_(Reviewer.state == ReviewerState.INVITED, unread > 0, changeable, stands_by))
         .order_by(Reviewer.id)
         .limit(20)
     )  # fmt: skip
