@@ -242,3 +242,16 @@ def test_a_result_is_judged_by_the_scale_and_pass_mark_of_its_set(browser, offic
 def test_one_point_is_singular(browser, office, visited):
     browser.fill("assessments.result", report(1), id=visited.id)
     assert "1 point: not passed." in browser.get("assessments.assessment", id=visited.id).text
+
+
+def test_the_office_opens_a_certificate_that_the_public_is_not_shown(browser, office, visited):
+    browser.fill("assessments.result", report(110), id=visited.id)
+    words = {
+        "certificate_name": "Gold", "certificate_from": f"{days(-9):%Y-%m-%d}",
+        "certificate_to": f"{days(-1):%Y-%m-%d}", "file": (BytesIO(b"%PDF-1.4 gold"), "gold.pdf"),
+    }  # fmt: skip
+    browser.fill("assessments.certificate", words, id=visited.id)
+    page = browser.get("assessments.certificate", id=visited.id)
+    [link] = page.find_all("a", string="gold.pdf")
+    browser.open("GET", link["href"])
+    assert browser.response.data == b"%PDF-1.4 gold"
