@@ -13,6 +13,7 @@ from portal.excellence.indicators.queries import indicators as queries
 from portal.models import Assessment, AssessmentScore, EvidenceDocument, OutgoingMail, Reminder
 from portal.platform import jobs
 from portal.platform.database import transaction
+from tests.factories.base import days
 from tests.feature.excellence.assessments.test_evidence import filed, work_off
 from tests.feature.excellence.assessments.test_results import report
 
@@ -202,3 +203,13 @@ def test_the_office_is_reminded_to_freeze_anew_for_a_visit_that_is_postponed_lat
         remind_to_freeze(now=now)
     assert len(session.scalars(letters).all()) == before + 1
     assert another_assessment in session.scalars(select(Reminder.subject_id)).all()
+
+
+def test_a_question_leads_to_its_indicator_when_a_newer_set_counts(
+    browser, make, ready, indicators
+):
+    make.Indicator(indicator_set=make.IndicatorSet(valid_from=days(-1).date()))
+    assert str(indicators[1].id) not in str(browser.get("label.index"))
+    page = browser.get("assessments.question", id=ready.id, position=2)
+    [link] = page.select(f"a[href$='/indicators/{indicators[1].id}']")
+    assert "Change our aim" in browser.open("GET", link["href"]).main.text
