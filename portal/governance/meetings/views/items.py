@@ -9,6 +9,7 @@ from portal.governance.meetings import policy
 from portal.governance.meetings.forms.meetings import DropForm, EditItemForm, NewItemForm
 from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries.meetings import ItemPaper
+from portal.governance.meetings.rules import NOT_HELD_YET
 from portal.governance.meetings.service import items as service
 from portal.governance.meetings.views.flashes import warn_of_unreached_about
 from portal.governance.meetings.views.meetings import redirect_to_meeting
@@ -64,7 +65,7 @@ def remove_paper(item_paper: ItemPaper) -> ResponseReturnValue:
     )
     flash(_("The paper is taken away."))
     warn_of_unreached_about(item_paper.item)
-    if service.why_closed(item_paper.item.meeting):
+    if item_paper.item.meeting.state not in NOT_HELD_YET:
         return redirect(url_for("governance.meeting", id=item_paper.item.meeting_id))
     return redirect(url_for("governance.edit_item", id=item_paper.item.id))
 

@@ -57,3 +57,24 @@ def test_a_proposal_that_is_taken_back_shows_neither_paper_nor_answers(browser, 
     assert "Has answered" in answers
     assert "Never" not in answers
     browser.get("files.show", id=paper_id, expect=404)
+
+
+@pytest.fixture
+def held(meeting, paper_id):
+    meeting.items[0].created_at = meeting.called_at = days(-9)
+    meeting.state, meeting.starts_at = BodyMeetingState.HELD, days(-1)
+    return meeting
+
+
+def test_who_leads_takes_a_paper_from_a_meeting_that_was_held(browser, people, held, paper_id):
+    browser.sign_in(people[2])
+    assert "Take away" not in browser.get("governance.meeting", id=held.id).text
+    browser.sign_in(people[0])
+    browser.press("governance.meeting", "Take away payslip.pdf", id=held.id)
+    assert browser.response.location.endswith(f"/meetings/{held.id}")
+    browser.get("files.show", id=paper_id, expect=404)
+
+
+def test_the_paper_of_a_resolved_item_has_no_button(browser, make, held):
+    make.Resolution(body=held.body, item_id=held.items[0].id)
+    assert "Take away" not in browser.get("governance.meeting", id=held.id).text
