@@ -337,3 +337,12 @@ def test_a_link_leads_to_the_place_that_its_owner_got_meanwhile_by_another_addre
     page = browser.open("GET", path)
     assert "Confirmed" in page.main.text
     assert not page.select("main form [value=confirm]")
+
+
+def test_somebody_without_an_organisation_finds_their_registrations(browser, make, ticket):
+    anna = make.Person()
+    alone = {"organisation": None, "organisation_name": "", "organisation_key": ""}
+    make.delegate(ticket, person=anna, email=anna.email, **alone)
+    browser.sign_in(anna)
+    [button] = browser.get("events.index").select('a[href="/events/registrations"]')
+    assert "Open evening" in browser.open("GET", button["href"]).main.text
