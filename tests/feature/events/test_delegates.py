@@ -436,3 +436,15 @@ def test_registering_again_twice_says_that_another_reference_is_not_saved(
     assert page.select_one("#purchase_reference")["value"] == "PO 8"
     again = session.scalars(select(Delegate).filter_by(email="liv@x.no", state="confirmed")).one()
     assert again.registration.purchase_reference == "PO 7"
+
+
+def test_who_wrote_the_note_reads_it_again_and_the_delegate_does_not(browser, make):
+    firm = make.Organisation()
+    boss, kari = make.colleague(firm), make.colleague(firm, "member")
+    ticket = make.ticket(make.Event(), 5)
+    delegate = make.delegate(ticket, organisation=firm, person=kari, email=kari.email)
+    delegate.registration.registered_by, delegate.registration.note = boss, "One wheelchair"
+    browser.sign_in(boss)
+    assert "One wheelchair" in browser.get("events.delegate", id=delegate.id).main.text
+    browser.sign_in(kari)
+    assert "One wheelchair" not in browser.get("events.delegate", id=delegate.id).main.text
