@@ -11,6 +11,7 @@ from portal.models import (
     Affiliation,
     AffiliationRole,
     CompanyRecord,
+    MembershipApplication,
     MergeRecord,
     MergeState,
     Organisation,
@@ -119,7 +120,7 @@ def people_to_name(organisation_id: UUID) -> dict[str, list[object]]:
     """Return whom an organisation's own page names, in one statement.
 
     They are whose role needs somebody new, who asked for another name or number that staff have
-    to check, and the administrators.
+    to check, and the administrators. One applicant tells that it has applied for membership.
     """
     proposals = (
         select(OrganisationProposal.id, Person.name)
@@ -129,11 +130,15 @@ def people_to_name(organisation_id: UUID) -> dict[str, list[object]]:
             OrganisationProposal.state == ProposalState.OPEN,
         )
     )
+    applicants = select(MembershipApplication.applicant_id.label("id")).where(
+        MembershipApplication.organisation_id == organisation_id
+    )
     successions = select_successions([organisation_id])
     parts = {
         "successions": successions.with_only_columns(Succession.id, Person.name),
         "proposals": proposals,
         "administrators": select_administrators(organisation_id),
+        "applicants": applicants.limit(1),
     }
     rows = read_together(parts)
     return {part: [row for row in rows if row.part == part] for part in parts}

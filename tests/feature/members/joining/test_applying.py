@@ -280,3 +280,20 @@ def test_the_form_says_that_prices_exclude_vat(browser, make, firm, founder, tie
     row = make.MembershipApplication(organisation=firm, applicant=founder, tier=tier)
     browser.sign_in(founder)
     assert "excluding VAT" in browser.get("members.edit_joining", id=row.id).main.text
+
+
+def test_a_declined_application_is_found_from_the_organisation(
+    browser, make, submission, firm, founder, staff
+):
+    link = 'main a[href="/join/applications"]'
+    browser.sign_in(staff)
+    browser.fill("members.decline_joining", {"reason": "Too early."}, id=submission.id)
+    browser.sign_in(founder)
+    assert browser.get("members.organisation", slug=firm.slug).select(link)
+    [row] = browser.get("members.joinings").select("main a.reach")
+    assert "Too early." in browser.open("GET", row["href"]).main.text
+    browser.sign_in(make.colleague(firm, "member"))
+    assert not browser.get("members.organisation", slug=firm.slug).select(link)
+    other = make.Organisation()
+    browser.sign_in(make.colleague(other, "administrator"))
+    assert not browser.get("members.organisation", slug=other.slug).select(link)
