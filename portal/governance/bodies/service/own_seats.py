@@ -6,8 +6,9 @@ from datetime import datetime
 from portal.core.errors import Mistake
 from portal.core.wording import N_, Sentence
 from portal.governance.bodies.queries.seats import open_seats
-from portal.governance.bodies.rules import Term
+from portal.governance.bodies.rules import Term, is_past
 from portal.governance.bodies.service.deputies import continuations
+from portal.governance.bodies.service.successions import is_alike
 from portal.models import Body, BodySeat, Person
 from portal.platform import language
 
@@ -27,9 +28,23 @@ def require_seats_kept(
     """Refuse a term that would cost somebody a seat which it is not meant to replace."""
     own = [each for each in open_seats(body, now=now) if each.person_id == person.id]
     met = [each for each in own if term.meets(each) and not term.precedes(each, now=now)]
-    require_none_ahead(met, after=max(now, term.starts_at), handed_on=handed_on)
+    at_stake = [each for each in met if not (is_renewal(each, met) and lasts_through(term, each))]
+    require_none_ahead(at_stake, after=max(now, term.starts_at), handed_on=handed_on)
     if term.ends_at and term.starts_at < term.ends_at <= now:
         require_none_running(met, handed_on=handed_on)
+
+
+def is_renewal(seat: BodySeat, own: Sequence[BodySeat]) -> bool:
+    """Tell whether a seat, not a deputy's, follows one like it of its holder without a break."""
+    before = (each for each in own if each.ends_at == seat.starts_at and not each.deputy_of_id)
+    return any(
+        is_alike(each, seat) and each.organisation_id == seat.organisation_id for each in before
+    )
+
+
+def lasts_through(term: Term, seat: BodySeat) -> bool:
+    """Tell whether a term ends no earlier than a seat."""
+    return term.ends_at is None or is_past(seat, now=term.ends_at)
 
 
 def require_none_ahead(

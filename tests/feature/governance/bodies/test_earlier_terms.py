@@ -102,3 +102,18 @@ def test_a_forgotten_last_day_is_put_right_by_handing_on(office, session, make, 
     office.fill("governance.appoint", answers | {"role": "chair"}, slug=group.slug, expect=422)
     office.fill("governance.hand_on_seat", answers, id=seats(session)[0].id)
     assert not seats(session, ends_at=None)
+
+
+@pytest.mark.parametrize("last", [300, None])
+def test_a_member_with_a_next_term_becomes_chair_with_her_deputy(
+    office, session, make, group, last
+):
+    member = make.BodySeat(body=group)
+    deputy = make.BodySeat(body=group, deputy_of=member).person
+    office.fill("governance.hand_on_seat", term(30, 300), id=member.id)
+    answers = {"email": member.person.email, "role": "chair"}
+    office.fill("governance.appoint", answers | term(0, 299), slug=group.slug, expect=422)
+    answers |= term(0, last) if last else {"ends_on": ""}
+    office.fill("governance.appoint", answers, slug=group.slug)
+    [standing_in] = seats(session, person=deputy, ends_at=None)
+    assert standing_in.deputy_of.role is SeatRole.CHAIR
