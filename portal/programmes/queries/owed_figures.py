@@ -23,6 +23,7 @@ from portal.models import (
 from portal.models.base import is_one_of
 from portal.platform import cluster
 from portal.programmes.queries.figure_requests import AT_ONCE, CALL, RULES, UNANSWERED, is_replaced
+from portal.programmes.queries.portfolio_scope import is_forgotten
 from portal.programmes.queries.programmes import is_up_to, select_cohorts_up_to
 from portal.programmes.rules import figure_times as times
 
@@ -96,7 +97,7 @@ def answers_up_to(actor: Actor, *, now: datetime) -> Subquery:
         .join(FigureRequest.application)
         .join(Application.call)
         .where(FigureRequest.participation_id.is_(None))  # lets the index of unread ones serve
-        .where(Call.cohort_id.in_(select_cohorts_up_to(actor, now=now)))
+        .where(Call.cohort_id.in_(select_cohorts_up_to(actor, now=now)), ~is_forgotten())
     )
     return of_participants.union_all(of_applicants).subquery()
 

@@ -30,6 +30,7 @@ from portal.programmes.queries.figure_requests import UNANSWERED
 from portal.programmes.queries.portfolio_changes import select_starts_and_nows, start_and_now
 from portal.programmes.queries.portfolio_scope import (
     Scope,
+    is_forgotten,
     is_in_scope,
     is_of_participant,
     is_withdrawn,
@@ -115,7 +116,8 @@ def requested_figures(scope: Scope) -> Sequence[Figure]:
 def waits_for(actor: Actor) -> ColumnElement[bool]:
     """Return what is true of an answer that nobody has read, and that this person may accept."""
     is_unread = FigureRequest.state == FigureRequestState.ANSWERED
-    return is_unread & actor.is_outside(FigureRequest.organisation_id)
+    is_known = ~FigureRequest.application.has(is_forgotten())
+    return is_unread & is_known & actor.is_outside(FigureRequest.organisation_id)
 
 
 def request_times(scope: Scope, *, actor: Actor) -> ReportingTimes:

@@ -95,6 +95,11 @@ def is_in_scope(scope: Scope) -> ColumnElement[bool]:
     return or_(is_of_any_place(scope), is_of_applicant(scope))
 
 
+def is_forgotten() -> ColumnElement[bool]:
+    """Return what is true of a cleared application whose company does not agree to be asked."""
+    return Application.cleared_at.is_not(None) & Application.figures_agreed_at.is_(None)
+
+
 def is_withdrawn(request: type[FigureRequest] = FigureRequest) -> ColumnElement[bool]:
     """Return what is true of a request whose cause was undone: it counts as never made."""
     is_waived = request.state == FigureRequestState.WAIVED

@@ -151,3 +151,16 @@ def test_staff_alone_find_accepted_figures_on_the_companys_page(
         browser.sign_in(reader)
         page = browser.get("programmes.participation", id=place.id)
         assert len(page.select(f"a[href='{address}']")) == links
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("agrees", [True, False])
+def test_a_cleared_applicant_is_named_only_while_it_agrees(
+    browser, team, cohort, of_applicant, agrees
+):
+    application, name = of_applicant.application, of_applicant.organisation.display_name
+    application.cleared_at, application.figures_agreed_at = FIRST, FIRST if agrees else None
+    browser.sign_in(team)
+    assert (name in browser.get("site.desk").text) is agrees
+    page = browser.get("programmes.cohort_figures", id=cohort.id).text
+    assert (name in page, "Accept all" in page) == (agrees, agrees)
