@@ -240,3 +240,8 @@ def test_what_is_cancelled_is_listed_until_it_would_have_ended(browser, ibc, at)
     assert titles(browser.get("events.index")) == ["Joint stand at IBC"]
     at(ibc.ends_at)
     assert titles(browser.get("events.index")) == []
+
+
+def test_an_event_under_way_says_so_once(browser, make):
+    make.Event(starts_at=NOW, registration_closes_at=NOW)
+    assert browser.get("events.index").main.text.lower().count("on now") == 1
