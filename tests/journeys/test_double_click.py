@@ -37,14 +37,44 @@ def test_a_double_click_makes_one_programme(db_session, staff):
     assert db_session.query(Programme).count() == 1
 
 
-def test_a_double_click_in_a_dialog_opens_no_link_behind_it(db_session, make, staff):
+@pytest.fixture
+def yes(db_session, make, staff):
+    """The button that confirms the removal of one of four stages."""
     call = make.Call()
     for position in range(1, 5):
         make.CallStage(call=call, position=position)
     db_session.commit()
     staff.go(f"/programmes/manage/calls/{call.id}/stages")
     staff.button("Remove").first.click()
-    yes = staff.page.locator("dialog[open] button").first
+    return staff.page.locator("dialog[open] button").first
+
+
+def test_a_double_click_in_a_dialog_opens_no_link_behind_it(db_session, staff, yes):
     assert click_twice_on_a_slow_line(staff.page, yes) == ["POST"]
     db_session.rollback()
     assert db_session.query(CallStage).count() == 3
+
+
+def second_click_sends(page, button) -> bool:
+    """Let the second click of a double click alone hit a button; tell whether a form was sent."""
+    methods = []
+    page.on("request", lambda request: methods.append(request.method))
+    button.hover()
+    page.mouse.down(click_count=2)
+    page.mouse.up(click_count=2)
+    page.wait_for_timeout(300)
+    return "POST" in methods
+
+
+def test_a_double_click_does_not_answer_the_question_that_it_opens(db_session, staff, yes):
+    assert not second_click_sends(staff.page, yes)
+    with staff.page.expect_navigation():
+        yes.click()
+    db_session.rollback()
+    assert db_session.query(CallStage).count() == 3
+
+
+def test_a_double_click_presses_no_button_of_the_page_that_it_opens(staff):
+    staff.go("/programmes/manage/programmes/new")
+    staff.page.fill("[name=name_en]", "Harbour")
+    assert not second_click_sends(staff.page, staff.page.locator("main form .btn-primary"))

@@ -11,3 +11,11 @@ window.addEventListener("submit", (event) => {
   if (event.timeStamp - (sentAt.get(button) ?? -PAUSE) < PAUSE) event.preventDefault();
   else sentAt.set(button, event.timeStamp);
 });
+
+// The first click can put another button under the pointer: a dialog's, or one of the next page.
+const DECISIVE = "dialog button, form[method=post] button:not([type=button])";
+window.addEventListener("click", (event) => {
+  if (event.detail < 2 || !event.target.closest(DECISIVE)) return;
+  event.preventDefault();
+  event.stopPropagation();
+}, { capture: true });
