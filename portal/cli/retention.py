@@ -57,4 +57,5 @@ def report(tallies: dict[str, dict[str, int]]) -> None:
     """Say what was cleared."""
     for key, tally in tallies.items():
         click.echo(f"{tally['done']:>8}  {key}: {translate(rules.BY_KEY[key].label)}")
-    click.echo("Cleared.")
+    was_stopped = any(tally.get("stopped") for tally in tallies.values())
+    click.echo("Stopped: the periods were changed. Run it again." if was_stopped else "Cleared.")

@@ -2,6 +2,7 @@
 
 import pytest
 
+from portal.cli.retention import report
 from portal.core import clock
 from portal.models import (
     AuditEvent,
@@ -140,3 +141,13 @@ def test_a_clearing_that_was_cut_short_reads_stopped(app, browser, session, coun
         work_off(app)
         pages = browser.get("members.clearing", id=counted.id), browser.get("members.clearings")
         assert [page.select_one("main .status").text for page in pages] == [status, status]
+
+
+def test_the_command_says_that_its_clearing_was_stopped(app, browser, session, counted, capsys):
+    browser.send("members.run_clearing", id=counted.id)
+    browser.fill(PERIODS, {"note_years": "2"})
+    work_off(app)
+    session.refresh(counted)
+    with app.app_context():
+        report(counted.tallies)
+    assert "Stopped: the periods were changed." in capsys.readouterr().out
