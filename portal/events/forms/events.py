@@ -12,7 +12,6 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import (
     DataRequired,
     InputRequired,
-    NumberRange,
     Optional,
     StopValidation,
 )
@@ -27,6 +26,7 @@ from portal.platform import cluster, language
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.choices import as_id
 from portal.web.forms.fields import (
+    Between,
     MarkedText,
     MaxLength,
     NewKey,
@@ -227,7 +227,7 @@ class EventForm(TimeAndPlaceForm, PictureFields):
         description=_("Left empty, there is no limit."),
         validators=[
             Optional(),
-            NumberRange(min=1, max=999, message=_("Write a number from 1 to 999.")),
+            Between(1, 999),
         ],
     )
     tier_ids = SelectMultipleField(
@@ -241,7 +241,7 @@ class EventForm(TimeAndPlaceForm, PictureFields):
         _("Hours to answer an offered place"),
         validators=[
             InputRequired(_("Write how many hours an offer stays open.")),
-            NumberRange(min=1, max=720, message=_("Write a number from 1 to 720.")),
+            Between(1, 720),
         ],
     )
     offers_end_at = ZonedField(
@@ -311,7 +311,7 @@ class NewEventForm(EventForm):
         description=_("Left empty, there is no limit."),
         validators=[
             Optional(),
-            NumberRange(min=0, max=100_000, message=_("Write a number from 0 to 100,000.")),
+            Between(0, 100_000),
         ],
     )
     publish = BooleanField(

@@ -7,7 +7,7 @@ from uuid import UUID
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, NumberRange, Optional
+from wtforms.validators import DataRequired, Optional
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.aid.queries.ledger import all_schemes, schemes
@@ -16,7 +16,15 @@ from portal.events.service.tickets import QuotaTerms, TicketTerms
 from portal.models import AidScheme, Event, Quota, TicketType, VatCode
 from portal.platform import language
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import MaxLength, NewKey, OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.fields import (
+    Between,
+    MaxLength,
+    NewKey,
+    OneLanguage,
+    Prose,
+    Trimmed,
+    WholeField,
+)
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
 from portal.web.money import KronerField
@@ -38,7 +46,7 @@ class QuotaForm(Form):
         description=_("Left empty, there is no limit."),
         validators=[
             Optional(),
-            NumberRange(min=0, max=100_000, message=_("Write a number from 0 to 100,000.")),
+            Between(0, 100_000),
         ],
     )
 
@@ -97,7 +105,7 @@ class TicketForm(Form):
         description=_("Left empty, there is no limit."),
         validators=[
             Optional(),
-            NumberRange(min=1, max=999, message=_("Write a number from 1 to 999.")),
+            Between(1, 999),
         ],
     )
     quota_ids = SelectMultipleField(

@@ -10,7 +10,7 @@ from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, Field, HiddenField, SelectField, ValidationError
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, InputRequired, NumberRange, Optional
+from wtforms.validators import DataRequired, InputRequired, Optional
 
 from portal.core.addresses import email_address
 from portal.governance.bodies import policy
@@ -35,6 +35,7 @@ from portal.platform.newcomers import InvitedPerson
 from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.choices import distinct_names
 from portal.web.forms.fields import (
+    Between,
     DayField,
     DisplayValue,
     MarkedText,
@@ -103,14 +104,14 @@ class BodyForm(Form):
         ),
         validators=[
             Optional(),
-            NumberRange(min=1, max=500, message=_("Write a number from 1 to 500.")),
+            Between(1, 500),
         ],
     )
     term_months = WholeField(
         _("For how many months is somebody appointed?"),
         validators=[
             Optional(),
-            NumberRange(min=1, max=120, message=_("Write a number from 1 to 120.")),
+            Between(1, 120),
         ],
     )
     notice_days = WholeField(
@@ -118,7 +119,7 @@ class BodyForm(Form):
         default=7,
         validators=[
             InputRequired(_("Write how many days.")),
-            NumberRange(min=0, max=365, message=_("Write a number from 0 to 365.")),
+            Between(0, 365),
         ],
     )
     quorum_percent = PercentField(
@@ -126,7 +127,7 @@ class BodyForm(Form):
         default=50,
         validators=[
             InputRequired(_("Write a number from 0 to 100.")),
-            NumberRange(min=0, max=100, message=_("Write a number from 0 to 100.")),
+            Between(0, 100),
         ],
     )
 

@@ -5,7 +5,7 @@ from typing import Self
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, Field, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, NumberRange, Optional, ValidationError
+from wtforms.validators import InputRequired, Optional, ValidationError
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.aid.queries.ledger import schemes
@@ -16,7 +16,15 @@ from portal.models import AidScheme, CatalogueItem, HelpAudience, HelpKind, Help
 from portal.platform import cluster
 from portal.platform.language import localized_text
 from portal.web.forms.choices import as_id, as_optional_id
-from portal.web.forms.fields import MarkedText, MaxLength, NewKey, OneLanguage, Trimmed, WholeField
+from portal.web.forms.fields import (
+    Between,
+    MarkedText,
+    MaxLength,
+    NewKey,
+    OneLanguage,
+    Trimmed,
+    WholeField,
+)
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
 from portal.web.money import KronerField
@@ -47,14 +55,14 @@ class ItemForm(Form):
     unit = SelectField(_("Counted in"), coerce=WordField(HelpUnit), choices=choices(HelpUnit))
     yearly = WholeField(
         _("How many are there in a year?"),
-        [Optional(), NumberRange(1, 100_000, message=_("Write a number from 1 to 100,000."))],
+        [Optional(), Between(1, 100_000)],
         description=_("For all companies together. Left empty, there is no limit."),
     )
     answer_days = WholeField(
         _("Working days until an answer"),
         [
             InputRequired(_("Write a number of days.")),
-            NumberRange(1, 60, message=_("Write a number from 1 to 60.")),
+            Between(1, 60),
         ],
         default=5,
     )

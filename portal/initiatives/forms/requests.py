@@ -20,12 +20,12 @@ from portal.platform import throttle
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.cluster import today
 from portal.platform.language import translate
-from portal.web.forms.fields import DayField, MaxLength, NewKey, Prose, WholeField
+from portal.web.forms.fields import Between, DayField, MaxLength, NewKey, Prose, WholeField
 from portal.web.forms.form import BlankForm, Form, SeenVersion
 from portal.web.forms.words import WordField, choices
 
 TEXT = MaxLength(3000)
-SOME = NumberRange(1, 1000, message=_("Write a number from 1 to 1,000."))
+SOME = Between(1, 1000)
 #: The rate limit: each request appears on the desks of those who answer.
 REQUESTS = "30 per 1 day"
 
@@ -200,7 +200,7 @@ class CorrectForm(DeliverForm):
         _("How many did they get?"),
         [
             InputRequired(_("Write how many.")),
-            NumberRange(0, 1000, message=_("Write a number from 0 to 1,000.")),
+            Between(0, 1000),
         ],
         description=_("Write 0 if this was noted by mistake. Then it is still to be delivered."),
     )

@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, Field, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, NumberRange, ValidationError
+from wtforms.validators import InputRequired, ValidationError
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.members.accounts.forms.fields import email_field, text_field
@@ -15,7 +15,7 @@ from portal.members.privacy.retention.rules import RULES
 from portal.models import PrivacyKind
 from portal.platform import language
 from portal.platform.auth.who import request_time
-from portal.web.forms.fields import DayField, WholeField
+from portal.web.forms.fields import Between, DayField, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.words import WordField, choices
 
@@ -167,7 +167,7 @@ class PeriodsForm(Edited, Form):
         _("Years to keep notes"),
         [
             InputRequired(_("Write a number of years.")),
-            NumberRange(2, 30, message=_("Write a number from 2 to 30.")),
+            Between(2, 30),
         ],
         description=_(
             "Notes of talks and of times with mentors. At least 2: the label counts the talks of"
@@ -178,7 +178,7 @@ class PeriodsForm(Edited, Form):
         _("Years to keep figures"),
         [
             InputRequired(_("Write a number of years.")),
-            NumberRange(7, 30, message=_("Write a number from 7 to 30.")),
+            Between(7, 30),
         ],
         description=_(
             "Companies’ figures, and the lists in reports to funders. At least 7, and six more"

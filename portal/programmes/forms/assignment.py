@@ -5,12 +5,12 @@ from typing import Self
 from flask_babel import lazy_gettext as _
 from wtforms import HiddenField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, NumberRange, Optional
+from wtforms.validators import InputRequired, Optional
 
 from portal.models import Application
 from portal.programmes.queries import reviews as queries
 from portal.web.forms.choices import as_optional_id, distinct_names
-from portal.web.forms.fields import MaxLength, Prose, WholeField
+from portal.web.forms.fields import Between, MaxLength, Prose, WholeField
 from portal.web.forms.form import BlankForm, Form, SeenFingerprint
 
 
@@ -48,7 +48,7 @@ class AgreedForm(Form):
         description=_("From 0 to 100. Left empty, the mean of the reviews counts."),
         validators=[
             Optional(),
-            NumberRange(min=0, max=100, message=_("Write a number from 0 to 100.")),
+            Between(0, 100),
         ],
     )
     reason = Prose(

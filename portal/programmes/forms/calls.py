@@ -22,6 +22,7 @@ from portal.programmes.queries import calls as queries
 from portal.programmes.service.calls import CallTerms, Limits
 from portal.web.forms.choices import as_id, as_optional_id, keep_choice
 from portal.web.forms.fields import (
+    Between,
     DayField,
     MarkedText,
     MaxLength,
@@ -75,7 +76,7 @@ class CallForm(ZonedForm):
         _("Days to answer an offer"),
         validators=[
             InputRequired(_("Write how many days an offer stays open.")),
-            NumberRange(min=1, max=60, message=_("Write a number from 1 to 60.")),
+            Between(1, 60),
         ],
     )
 

@@ -6,7 +6,7 @@ from uuid import UUID
 from flask import request
 from flask_babel import lazy_gettext as _
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, InputRequired, NumberRange, Optional
+from wtforms.validators import DataRequired, InputRequired, Optional
 
 from portal.core.wording import Bilingual
 from portal.models import Cohort, Programme
@@ -18,6 +18,7 @@ from portal.programmes.queries.cohort_companies import CompanyFilter
 from portal.programmes.service.milestone_templates import TemplateWords
 from portal.web.forms.choices import as_id
 from portal.web.forms.fields import (
+    Between,
     DayField,
     MarkedText,
     MaxLength,
@@ -147,7 +148,7 @@ class TemplateFields(Form):
         _("How many days after the first day of the cohort?"),
         validators=[
             InputRequired(_("Write a number of days.")),
-            NumberRange(0, 3660, message=_("Write a number from 0 to 3660.")),
+            Between(0, 3660),
         ],
     )
 

@@ -7,7 +7,7 @@ from uuid import UUID
 from flask_babel import lazy_gettext as _
 from wtforms import Field, HiddenField, RadioField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, NumberRange, Optional
+from wtforms.validators import InputRequired, Optional
 
 from portal.models import Application, Outcome
 from portal.platform.language import localized_text, translate_sentence
@@ -16,7 +16,7 @@ from portal.programmes.queries.decisions import ApprovedDecisions, Checklist, Ch
 from portal.programmes.rules import decisions as rules
 from portal.programmes.service import decisions as service
 from portal.programmes.service.decisions import Check, DecisionWords
-from portal.web.forms.fields import MaxLength, Prose, Trimmed, WholeField
+from portal.web.forms.fields import Between, MaxLength, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, EditedVersion, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.words import WordField, choices
@@ -84,7 +84,7 @@ class DecisionForm(ReasonInBothLanguages):
         description=_("Only for the waiting list. Left empty, it is the last place."),
         validators=[
             Optional(),
-            NumberRange(min=1, max=999, message=_("Write a number from 1 to 999.")),
+            Between(1, 999),
         ],
     )
     feedback = Prose(

@@ -5,7 +5,7 @@ from typing import Self
 from flask_babel import lazy_gettext as _
 from wtforms import RadioField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, NumberRange
+from wtforms.validators import InputRequired
 
 from portal.models import Application, CallStage
 from portal.platform import language
@@ -13,7 +13,7 @@ from portal.platform.auth.who import request_time
 from portal.programmes.queries import interviews as queries
 from portal.programmes.service.interviews import MOST_AT_ONCE, InterviewSeries
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import MaxLength, Trimmed, WholeField
+from portal.web.forms.fields import Between, MaxLength, Trimmed, WholeField
 from portal.web.forms.form import BlankForm
 from portal.web.forms.times import ZonedField, ZonedForm
 
@@ -28,14 +28,14 @@ class OfferTimesForm(ZonedForm):
         _("Minutes for each"),
         validators=[
             InputRequired(_("Write how long a talk is.")),
-            NumberRange(min=5, max=480, message=_("Write a number from 5 to 480.")),
+            Between(5, 480),
         ],
     )
     number = WholeField(
         _("How many, one after the other"),
         validators=[
             InputRequired(_("Write how many talks there are.")),
-            NumberRange(min=1, max=MOST_AT_ONCE, message=_("Write a number from 1 to 50.")),
+            Between(1, MOST_AT_ONCE),
         ],
     )
     place = Trimmed(

@@ -8,7 +8,7 @@ from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, RadioField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, NumberRange, Optional, ValidationError
+from wtforms.validators import InputRequired, Optional, ValidationError
 
 from portal.models import Mentoring, MentorSession, Participation, SessionSide, SessionWord
 from portal.platform.auth.who import current_actor, request_time
@@ -27,7 +27,7 @@ from portal.programmes.rules.mentor_sessions import (
 from portal.programmes.service.mentor_reports import Notes, fingerprint
 from portal.programmes.service.mentor_sessions import Appointment
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import DayField, Label, MaxLength, Prose, Trimmed
+from portal.web.forms.fields import Between, DayField, Label, MaxLength, Prose, Trimmed
 from portal.web.forms.form import BlankForm, Edited, Form, SeenFingerprint
 from portal.web.forms.times import ClockField, ZonedField
 
@@ -36,7 +36,7 @@ TEXT = MaxLength(4000)
 #: As long as the title of a milestone.
 MOST_IN_POINT = 160
 HELD = "held"
-SENSIBLE = NumberRange(min=5, max=480, message=_("Write a number from 5 to 480."))
+SENSIBLE = Between(5, 480)
 
 
 def minutes_field(label: Label) -> MinutesField:

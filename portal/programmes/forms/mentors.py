@@ -7,7 +7,7 @@ from flask_babel import gettext, ngettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, RadioField, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, NumberRange, Optional
+from wtforms.validators import InputRequired, Optional
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.core.alphabet import name_key
@@ -21,7 +21,7 @@ from portal.programmes.rules.mentors import Candidate, propose
 from portal.programmes.service.mentorings import Terms
 from portal.programmes.service.mentors import Absence, Profile, profile_values
 from portal.web.forms.choices import as_id, distinct_names
-from portal.web.forms.fields import DayField, FormKey, MaxLength, Prose, Trimmed
+from portal.web.forms.fields import Between, DayField, FormKey, MaxLength, Prose, Trimmed
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.newcomers import InvitationForm
 from portal.web.forms.words import WordField, choices
@@ -43,7 +43,7 @@ class ProfileForm(Form):
         description=_("For all companies together. You can change it whenever you like."),
         validators=[
             InputRequired(_("Write how many hours a month.")),
-            NumberRange(min=1, max=200, message=_("Write a number from 1 to 200.")),
+            Between(1, 200),
         ],
     )
     skills = SelectMultipleField(
@@ -152,7 +152,7 @@ class TermsFields(Form):
         _("How many hours in all?"),
         validators=[
             InputRequired(_("Write how many hours they have together.")),
-            NumberRange(min=1, max=1000, message=_("Write a number from 1 to 1,000.")),
+            Between(1, 1000),
         ],
     )
     beyond = BooleanField(_("The mentor gives more hours than are free. We have talked about it."))

@@ -5,7 +5,7 @@ from typing import Self
 from flask_babel import lazy_gettext as _
 from wtforms import SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, NumberRange, Optional
+from wtforms.validators import InputRequired, Optional
 
 from portal.models import Cohort, ProgrammeKind
 from portal.platform.auth.who import current_actor, request_time
@@ -13,6 +13,7 @@ from portal.programmes.queries import programmes as queries
 from portal.programmes.service.programmes import RETENTION_MONTHS, CohortTerms, ProgrammeWords
 from portal.web.forms.choices import as_id, distinct_names, keep_choice
 from portal.web.forms.fields import (
+    Between,
     DayField,
     MarkedText,
     MaxLength,
@@ -56,7 +57,7 @@ class ProgrammeForm(Form):
         default=RETENTION_MONTHS,
         validators=[
             Optional(),
-            NumberRange(min=1, max=120, message=_("Write a number from 1 to 120.")),
+            Between(1, 120),
         ],
     )
 
@@ -114,7 +115,7 @@ class CohortForm(Form):
         description=_("How many companies can take part. An open offer holds a place."),
         validators=[
             InputRequired(_("Write how many companies can take part.")),
-            NumberRange(min=1, max=500, message=_("Write a number from 1 to 500.")),
+            Between(1, 500),
         ],
     )
     manager_id = SelectField(_("Who runs it"), coerce=as_id)

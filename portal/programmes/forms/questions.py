@@ -6,8 +6,8 @@ from typing import ClassVar, Self
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import NumberRange, Regexp
 from wtforms.validators import Optional as MayBeEmpty
+from wtforms.validators import Regexp
 
 from portal.models import CompanyFact, Question, QuestionKind
 from portal.platform.language import translate_sentence
@@ -15,7 +15,15 @@ from portal.programmes.queries.questions import NewQuestion, earlier_questions
 from portal.programmes.rules.company_facts import facts_for
 from portal.programmes.rules.conditions import Condition, codes_of
 from portal.programmes.service.questions import QuestionWords, condition_of
-from portal.web.forms.fields import MaxLength, NewKey, OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.fields import (
+    Between,
+    MaxLength,
+    NewKey,
+    OneLanguage,
+    Prose,
+    Trimmed,
+    WholeField,
+)
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
 
@@ -84,7 +92,7 @@ class QuestionForm(Form):
         _("At most this many words"),
         validators=[
             MayBeEmpty(),
-            NumberRange(min=10, max=3000, message=_("Write a number from 10 to 3,000.")),
+            Between(10, 3000),
         ],
     )
     unit = Trimmed(

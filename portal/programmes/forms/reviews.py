@@ -8,7 +8,6 @@ from wtforms import BooleanField, Field, RadioField, SelectMultipleField
 from wtforms.fields import SelectChoice
 from wtforms.validators import (
     InputRequired,
-    NumberRange,
     Optional,
     ValidationError,
 )
@@ -29,7 +28,7 @@ from portal.programmes.service.conflicts import ConflictDetails
 from portal.programmes.service.reviewers import Commitment
 from portal.programmes.service.reviews import Opinion, ScoreInput, find_missing, saved_answers
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import MaxLength, Prose, Trimmed, WholeField
+from portal.web.forms.fields import Between, MaxLength, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.words import choices
 
@@ -53,7 +52,7 @@ class AcceptForm(Form):
         _("How many applications can you read?"),
         validators=[
             InputRequired(_("Write how many you can read.")),
-            NumberRange(min=1, max=500, message=_("Write a number from 1 to 500.")),
+            Between(1, 500),
         ],
     )
     trades = SelectMultipleField(

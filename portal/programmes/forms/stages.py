@@ -4,13 +4,21 @@ from typing import Self
 
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, SelectField
-from wtforms.validators import InputRequired, NumberRange, Optional
+from wtforms.validators import InputRequired, Optional
 
 from portal.models import CallStage, CommentRule, StageKind
 from portal.programmes.forms.programmes import LINE, NAME
 from portal.programmes.service.rubric import CriterionWords
 from portal.programmes.service.stages import StagePlan
-from portal.web.forms.fields import DayField, MaxLength, NewKey, OneLanguage, Trimmed, WholeField
+from portal.web.forms.fields import (
+    Between,
+    DayField,
+    MaxLength,
+    NewKey,
+    OneLanguage,
+    Trimmed,
+    WholeField,
+)
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.times import ZonedField
 from portal.web.forms.words import WordField, choices
@@ -44,14 +52,14 @@ class StageForm(Form):
         _("Reviews of each application"),
         validators=[
             InputRequired(_("Write how many people read each application.")),
-            NumberRange(min=0, max=20, message=_("Write a number from 0 to 20.")),
+            Between(0, 20),
         ],
     )
     reviews_from_trade = WholeField(
         _("Of them by people who know the applicant’s trade"),
         validators=[
             InputRequired(_("Write a number; 0 is fine.")),
-            NumberRange(min=0, max=20, message=_("Write a number from 0 to 20.")),
+            Between(0, 20),
         ],
     )
     reviews_due_at = ZonedField(_("Reviews are due"), validators=[Optional()])
@@ -102,7 +110,7 @@ class RubricForm(Form):
         description=_("2 counts twice as much as 1. 0 is scored and not counted."),
         validators=[
             InputRequired(_("Write a number; 1 is fine.")),
-            NumberRange(min=0, max=10, message=_("Write a number from 0 to 10.")),
+            Between(0, 10),
         ],
     )
     comment = SelectField(

@@ -7,7 +7,7 @@ from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import EmailField, RadioField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, NumberRange, Optional, Regexp, StopValidation
+from wtforms.validators import InputRequired, Optional, Regexp, StopValidation
 
 from portal.core.addresses import email_address
 from portal.governance.bodies.namesakes import person_choices
@@ -26,7 +26,7 @@ from portal.governance.meetings.service.meetings import MeetingFacts
 from portal.models import AgendaItem, AgendaPurpose, BodyMeeting, Person
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.addresses import ADDRESS
-from portal.web.forms.fields import MaxLength, NewKey, Trimmed, WholeField
+from portal.web.forms.fields import Between, MaxLength, NewKey, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.times import ZonedField
 from portal.web.forms.uploads import UploadField
@@ -45,7 +45,7 @@ class MeetingFields(Form):
         default=120,
         validators=[
             InputRequired(_("Write how many minutes it takes.")),
-            NumberRange(5, 2880, message=_("Write a number from 5 to 2880.")),
+            Between(5, 2880),
         ],
     )
     place = Trimmed(_("Where?"), validators=[LINE])

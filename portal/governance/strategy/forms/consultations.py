@@ -9,7 +9,7 @@ from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, InputRequired, NumberRange, ValidationError
+from wtforms.validators import DataRequired, InputRequired, ValidationError
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.core.errors import present
@@ -36,6 +36,7 @@ from portal.platform.auth.who import current_actor
 from portal.platform.language import in_order, localized_text
 from portal.web.forms.choices import as_optional_id
 from portal.web.forms.fields import (
+    Between,
     DayField,
     MaxLength,
     NewKey,
@@ -162,7 +163,7 @@ class QuestionForm(Form):
         description=_("1 comes first."),
         validators=[
             InputRequired(_("Write a number from 1 to 999.")),
-            NumberRange(min=1, max=999, message=_("Write a number from 1 to 999.")),
+            Between(1, 999),
         ],
     )
 

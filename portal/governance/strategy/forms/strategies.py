@@ -45,6 +45,7 @@ from portal.platform.language import localized_text
 from portal.web.forms.choices import as_optional_id, keep_choice
 from portal.web.forms.fields import (
     SIGNED_NUMBER,
+    Between,
     DayField,
     FormKey,
     MarkedText,
@@ -118,7 +119,7 @@ class AimForm(TextsForm):
         description=_("1 comes first."),
         validators=[
             InputRequired(_("Write a number from 1 to 999.")),
-            NumberRange(min=1, max=999, message=_("Write a number from 1 to 999.")),
+            Between(1, 999),
         ],
     )
 

@@ -7,7 +7,7 @@ from uuid import UUID
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, InputRequired, NumberRange, StopValidation
+from wtforms.validators import DataRequired, InputRequired, StopValidation
 
 from portal.governance.meetings.forms.replacement import ReplacementMixin
 from portal.governance.votes.queries import ballots as queries
@@ -16,6 +16,7 @@ from portal.governance.votes.service.ballots import BallotTerms
 from portal.models import Ballot, BallotKind, BallotMajority, Body, Resolution
 from portal.platform.language import localized_text
 from portal.web.forms.fields import (
+    Between,
     DayField,
     MarkedText,
     MaxLength,
@@ -66,7 +67,7 @@ class BallotFields(ReplacementMixin, Form):
         description=_("Each member may choose up to this many candidates."),
         validators=[
             InputRequired(_("Write a number.")),
-            NumberRange(1, 50, message=_("Write a number from 1 to 50.")),
+            Between(1, 50),
         ],
     )
     record_on = DayField(
@@ -95,7 +96,7 @@ class BallotFields(ReplacementMixin, Form):
         ),
         validators=[
             InputRequired(_("Write a number.")),
-            NumberRange(0, 100, message=_("Write a number from 0 to 100.")),
+            Between(0, 100),
         ],
     )
     secret = BooleanField(

@@ -5,7 +5,7 @@ from typing import Self
 from flask_babel import lazy_gettext as _
 from wtforms import HiddenField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, NumberRange
+from wtforms.validators import InputRequired
 
 from portal.governance.meetings.forms.replacement import ReplacedForm
 from portal.governance.votes.forms.ballots import as_id
@@ -15,13 +15,13 @@ from portal.governance.votes.rules.results import written_counts
 from portal.governance.votes.service.results import Counts, read_elected, saved_counts
 from portal.models import Ballot
 from portal.platform.auth.who import request_time
-from portal.web.forms.fields import Label, MaxLength, Prose, WholeField
+from portal.web.forms.fields import Between, Label, MaxLength, Prose, WholeField
 from portal.web.forms.form import Form
 from portal.web.forms.ticks import TickField
 
 NUMBER = (
     InputRequired(_("Write a number.")),
-    NumberRange(0, 1_000_000, message=_("Write a number from 0 to 1,000,000.")),
+    Between(0, 1_000_000),
 )
 
 

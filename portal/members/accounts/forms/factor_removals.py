@@ -2,14 +2,14 @@
 
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField
-from wtforms.validators import InputRequired, NumberRange
+from wtforms.validators import InputRequired
 
 from portal.members.accounts.forms import throttling
 from portal.members.accounts.forms.fields import text_field
 from portal.models import Cluster, LoginSession
 from portal.platform.auth.sessions import half_session
 from portal.platform.auth.who import request_time
-from portal.web.forms.fields import WholeField
+from portal.web.forms.fields import Between, WholeField
 from portal.web.forms.form import BlankForm, Form
 
 
@@ -73,7 +73,7 @@ class DemandForm(Form):
         _("Days to set it up"),
         [
             InputRequired(_("Write a number of days.")),
-            NumberRange(0, 90, message=_("Write a number from 0 to 90.")),
+            Between(0, 90),
         ],
         description=_("Counted from when somebody got their role, or from when this began."),
     )
