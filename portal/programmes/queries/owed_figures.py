@@ -24,7 +24,7 @@ from portal.models.base import is_one_of
 from portal.platform import cluster
 from portal.programmes.queries.figure_requests import AT_ONCE, CALL, RULES, UNANSWERED, is_replaced
 from portal.programmes.queries.portfolio_scope import is_forgotten
-from portal.programmes.queries.programmes import is_up_to, select_cohorts_up_to
+from portal.programmes.queries.programmes import is_up_to, select_cohorts_in_charge
 from portal.programmes.rules import figure_times as times
 
 
@@ -81,7 +81,7 @@ def requests_to_call(*, now: datetime) -> Sequence[UUID]:
     return db.session.scalars(in_order).all()
 
 
-def answers_up_to(actor: Actor, *, now: datetime) -> Subquery:
+def select_answers_on_desk(actor: Actor, *, now: datetime) -> Subquery:
     """Select the unread answers for this person's desk, of participants and of applicants."""
     unread = select(FigureRequest.organisation_id, FigureRequest.answered_at).where(
         is_one_of(FigureRequest.state, [FigureRequestState.ANSWERED]),
@@ -97,7 +97,7 @@ def answers_up_to(actor: Actor, *, now: datetime) -> Subquery:
         .join(FigureRequest.application)
         .join(Application.call)
         .where(FigureRequest.participation_id.is_(None))  # lets the index of unread ones serve
-        .where(Call.cohort_id.in_(select_cohorts_up_to(actor, now=now)), ~is_forgotten())
+        .where(Call.cohort_id.in_(select_cohorts_in_charge(actor, now=now)), ~is_forgotten())
     )
     return of_participants.union_all(of_applicants).subquery()
 
@@ -106,7 +106,7 @@ def select_unread_figures(actor: Actor, *, now: datetime) -> AnySelect | None:
     """Select the cohorts of this person with answers that nobody has accepted or asked about."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
-    answers = answers_up_to(actor, now=now)
+    answers = select_answers_on_desk(actor, now=now)
     since = func.min(answers.c.answered_at)
     return (
         select(

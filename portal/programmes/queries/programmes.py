@@ -139,7 +139,7 @@ def last_agreement_number(cohort: Cohort) -> int:
     return db.session.scalar(highest) or 0
 
 
-def select_cohorts_up_to(actor: Actor, *, now: datetime) -> Select[UUID]:
+def select_cohorts_in_charge(actor: Actor, *, now: datetime) -> Select[UUID]:
     """Select the cohorts whose work is on the desk of somebody of the team.
 
     A cohort that is over gets no other manager, so it is everybody's once its own has left.
@@ -155,7 +155,7 @@ def is_up_to(actor: Actor, *, now: datetime) -> ColumnElement[bool]:
 
     A company that the manager belongs to, and decides nothing about, is everybody's.
     """
-    cohorts = select_cohorts_up_to(actor, now=now)
+    cohorts = select_cohorts_in_charge(actor, now=now)
     own = select(Participation.id).where(Participation.cohort_id.in_(cohorts))
     return Participation.id.in_(own.correlate(None).union_all(select_places_of_managers(now=now)))
 
