@@ -5,14 +5,14 @@ from uuid import UUID
 
 from flask_babel import lazy_gettext as _
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, InputRequired
+from wtforms.validators import DataRequired, InputRequired, NumberRange
 
 from portal.models import Cohort, CohortSession
 from portal.programmes.forms.lengths_of_time import MinutesField
 from portal.programmes.queries import cohort_sessions as queries
 from portal.programmes.service.cohort_sessions import SessionWords
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import Between, MarkedText, MaxLength, NewKey, Trimmed
+from portal.web.forms.fields import MarkedText, MaxLength, NewKey, Trimmed
 from portal.web.forms.form import Edited, EditedVersion, Form
 from portal.web.forms.ticks import TickField
 from portal.web.forms.times import ZonedField
@@ -32,7 +32,7 @@ class SessionFields(Form):
         default=60,
         validators=[
             InputRequired(_("Write how many minutes it takes.")),
-            Between(5, 1440),
+            NumberRange(5, 1440, message=_("Write a number from 5 to 1440.")),
         ],
     )
     place = Trimmed(
