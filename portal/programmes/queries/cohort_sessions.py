@@ -28,7 +28,7 @@ from portal.programmes.queries.mentor_sessions import LOOK_BACK
 from portal.programmes.queries.programmes import select_programme_team
 from portal.programmes.rules.cohorts import PRESENT
 
-#: Companies see the next few; the team sees all, since it reaches them by no other list.
+#: How many sessions stand beside a company's pages, and how many in a whole list.
 NEXT, ALL = 10, 500
 
 
@@ -70,6 +70,15 @@ def coming_sessions(cohort: Cohort, *, now: datetime, most: int = NEXT) -> Seque
     )
     in_order = statement.order_by(CohortSession.starts_at, CohortSession.id)
     return db.session.scalars(in_order.limit(most)).all()
+
+
+def visible_sessions(cohort: Cohort, *, actor: Actor) -> Sequence[CohortSession]:
+    """Return the sessions of a cohort that are not cancelled, the latest first."""
+    statement = CohortSession.visible_to(actor).where(
+        CohortSession.cohort_id == cohort.id, CohortSession.cancelled_at.is_(None)
+    )
+    latest = statement.order_by(CohortSession.starts_at.desc(), CohortSession.id)
+    return db.session.scalars(latest.limit(ALL)).all()
 
 
 def last_session_start(cohort: Cohort) -> datetime | None:

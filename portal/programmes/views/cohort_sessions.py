@@ -14,6 +14,7 @@ from portal.programmes.forms.cohort_sessions import (
 )
 from portal.programmes.mails.cohort_sessions import calendar_entry
 from portal.programmes.queries import cohort_sessions as queries
+from portal.programmes.queries import cohorts as cohort_queries
 from portal.programmes.queries import programmes as programme_queries
 from portal.programmes.service import cohort_sessions as service
 from portal.programmes.views.blueprint import bp
@@ -44,6 +45,14 @@ def plan_cohort_session(cohort: Cohort, form: PlanSessionForm) -> ResponseReturn
     else:
         flash(_("The session is planned. Companies that join find it on their page."), "good")
     return redirect_to_session(session)
+
+
+@bp.get("/cohorts/<uuid:id>/sessions")
+@sees(on=cohort_queries.cohort)
+def cohort_sessions(cohort: Cohort) -> ResponseReturnValue:
+    """List when a cohort meets and has met."""
+    sessions = queries.visible_sessions(cohort, actor=current_actor())
+    return render_template("programmes/sessions/list.html", cohort=cohort, sessions=sessions)
 
 
 @bp.get("/sessions/<uuid:id>")

@@ -16,6 +16,7 @@ POST programmes.begin_companies          - xx xxx x >xxx> >
 POST programmes.give_milestone           - xx xxx x >xxx> >
 GET  programmes.plan_cohort_session      - xx xxx x .xxx. .
 POST programmes.plan_cohort_session      - xx xxx x >xxx> >
+GET  programmes.cohort_sessions          - oo ... o .ooo. .
 GET  programmes.cohort_session           - oo ... o .ooo. .
 GET  programmes.cohort_session_calendar  - oo ... o .ooo. .
 GET  programmes.edit_cohort_session      - oo xxx o .ooo. .
@@ -73,6 +74,7 @@ WAYS = {
         values=RUNNING, body=CHOSEN | {"template_ids": "{template}", "due_on": "2040-01-01"}
     ),
     "programmes.plan_cohort_session": To(values=RUNNING, body=MEETING),
+    "programmes.cohort_sessions": To(values=RUNNING),
     "programmes.cohort_session": To(values=SESSION),
     "programmes.cohort_session_calendar": To(values=SESSION),
     "programmes.edit_cohort_session": To(values=SESSION, body=MEETING | SEEN),

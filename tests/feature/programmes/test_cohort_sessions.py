@@ -326,3 +326,38 @@ def test_letters_about_a_session_say_when_it_ends(browser, session, team, cohort
     said = " ".join(" ".join(session.scalars(select(OutgoingMail.text))).split())
     assert "09:00 to 10:30" in said
     assert "09:00 to 16:00" in said
+
+
+def listed_sessions(browser, cohort):
+    page = browser.get("programmes.cohort_sessions", id=cohort.id)
+    return {
+        part.h2.text: [link.text for link in part.select("a")]
+        for part in page.select("main section")
+    }
+
+
+def test_a_company_finds_earlier_sessions_and_those_far_ahead(
+    browser, make, cohort, place, founder
+):
+    for day in (-20, -5, *range(1, 13)):
+        make.CohortSession(cohort=cohort, title=f"Day {day}", starts_at=days(day))
+    make.CohortSession(cohort=cohort, starts_at=days(-3), cancelled_at=days(-4))
+    other = make.Participation(organisation=place.organisation).cohort
+    make.CohortSession(cohort=other, starts_at=days(-3))
+    browser.sign_in(founder)
+    for page, id in (("programmes.cohort", cohort.id), ("programmes.participation", place.id)):
+        assert browser.get(page, id=id).select(f'a[href$="/cohorts/{cohort.id}/sessions"]')
+    assert listed_sessions(browser, cohort) == {
+        "Sessions to come": [f"Day {day}" for day in range(1, 13)],
+        "Earlier": ["Day -5", "Day -20"],
+    }
+
+
+def test_the_list_of_sessions_ends_where_a_company_left(browser, make, cohort, place, founder):
+    place.state, place.left_on = ParticipationState.LEFT_EARLY, days(-10).date()
+    for day in (-5, 5):
+        make.CohortSession(cohort=cohort, starts_at=days(day))
+    browser.sign_in(founder)
+    assert "no sessions to show" in browser.get("programmes.cohort_sessions", id=cohort.id).text
+    make.CohortSession(cohort=cohort, title="Kick-off", starts_at=days(-20))
+    assert listed_sessions(browser, cohort) == {"Earlier": ["Kick-off"]}
