@@ -259,6 +259,8 @@ def confirm(row: MemberImport, version: int | None, *, actor: Actor, now: dateti
             confirm_first(row, actor=actor, now=now)
             return False
     step = IMPORT.make("confirm", row, actor=actor, now=now)
+    if row.first_confirmed_by_id == actor.id:  # it took two when they confirmed it first
+        row.first_confirmed_by_id = None
     row.confirmed_by_id, row.confirmed_at = actor.id, now
     row.reached, row.handled, row.moved_at = row.header, 0, now
     enqueue_writing(row.id, 1)

@@ -314,3 +314,15 @@ def test_the_only_one_who_looks_after_members_asks_an_administrator_for_the_seco
     subject = "A list of members waits for a second word"
     assert [each.subject for each in letters(administrator.email)] == [subject]
     assert subject not in [each.subject for each in letters(first.email)]
+
+
+def test_the_first_writes_a_list_that_takes_two_no_more(
+    browser, another_browser, session, make, work, list_of_gold
+):
+    browser.press("members.member_import", "Confirm as the first of two", id=list_of_gold.id)
+    another_browser.sign_in(make.staff("administrator"))
+    another_browser.fill("members.decided_by_two", {"kinds": []})
+    browser.press("members.member_import", "Write 1 row", id=list_of_gold.id)
+    work()
+    assert str(newest(session).state) == "done"
+    assert session.scalar(select(Membership.number)) == 1
