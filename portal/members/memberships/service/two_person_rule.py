@@ -12,7 +12,15 @@ from portal.members.memberships import policy
 from portal.members.memberships.audit_actions import AgreementAction
 from portal.members.memberships.queries import two_person_rule
 from portal.members.memberships.service.application_review import void_first_approval
-from portal.models import Actor, Cluster, JoiningState, JoiningTerms, MembershipApplication
+from portal.models import (
+    Actor,
+    Cluster,
+    JoiningState,
+    JoiningTerms,
+    MembershipApplication,
+    TierRequest,
+    TierRequestState,
+)
 from portal.platform import audit, cluster
 from portal.platform.audit import About
 
@@ -50,7 +58,7 @@ def change(row: Cluster, rule: ByTwo, *, actor: Actor, now: datetime) -> None:
 
 
 def void_needless_approvals() -> None:
-    """Void first approvals where one person decides now: their giver could not go on."""
+    """Void first approvals where one person decides now: nothing waits for a second."""
     waiting = select(MembershipApplication).where(
         MembershipApplication.state == JoiningState.SUBMITTED,
         MembershipApplication.first_approved_by_id.is_not(None),
@@ -58,3 +66,10 @@ def void_needless_approvals() -> None:
     )
     for row in db.session.scalars(waiting.order_by(MembershipApplication.id).with_for_update()):
         void_first_approval(row)
+    asked = select(TierRequest).where(
+        TierRequest.state == TierRequestState.ASKED,
+        TierRequest.first_approved_by_id.is_not(None),
+        TierRequest.tier.has(two_approve=False),
+    )
+    for request in db.session.scalars(asked.order_by(TierRequest.id).with_for_update()):
+        request.first_approved_by_id = request.first_approved_at = None

@@ -365,3 +365,16 @@ def test_the_price_of_a_request_excludes_vat(browser, make, member, request_tier
     assert price in browser.get("members.membership", slug=row.organisation.slug).main.text
     browser.sign_in(make.staff("membership"))
     assert price in browser.get("members.tier_request", id=request.id).main.text
+
+
+@pytest.mark.parametrize("still_two", [False, True])
+def test_it_is_back_on_the_desk_of_the_first_once_one_decides(
+    browser, make, member, request_tier, gold, still_two
+):
+    gold.two_approve = True
+    wish = request_tier(member(YEAR))
+    browser.sign_in(make.staff("administrator"))
+    browser.fill("members.tier_request", {}, id=wish.id)
+    browser.fill("members.decided_by_two", {"kinds": [gold.code] if still_two else []})
+    assert bool(browser.get("site.desk").select(f"a[href$='{wish.id}']")) is not still_two
+    assert ("one of two" in browser.get("members.tier_requests").main.text) is still_two
