@@ -193,11 +193,13 @@ class Certification:
     """Whether two have certified a protocol, and who was elected and got no seat.
 
     For the `unseated` the body has no room; the accounts of the `inactive` are blocked or closed.
+    `former_first` names who had certified it, and may not any more.
     """
 
     by_two: bool
     unseated: Sequence[str] = ()
     inactive: Sequence[str] = ()
+    former_first: str | None = None
 
 
 def certify(
@@ -223,9 +225,10 @@ def certify(
         raise Refused(DRAW_FIRST)
     first = ballot.first_certified_by_id
     if not still_counts(first, policy.certifies, ballot, now=now):
+        former = db.session.get_one(Person, first).name if first else None
         ballot.first_certified_by_id, ballot.first_certified_at = actor.id, now
         audit.record(BallotAction.FIRST_CERTIFIED, ballot, actor=actor, now=now)
-        return Certification(by_two=False)
+        return Certification(by_two=False, former_first=former)
     if first == actor.id:
         raise Refused(BY_ANOTHER)
     people = save_result(ballot, result, replaces_id=replaces_id, actor=actor, now=now)

@@ -101,6 +101,11 @@ def describe_certification(certified: service.Certification) -> None:
         flash(text, "wait")
     elif certified.by_two:
         flash(_("The protocol is certified, and the result is part of the record."))
+    elif certified.former_first:
+        text = _("%(name)s may not decide about this any more, so what they said does not count."
+                 " Your word is kept as the first; somebody else has to agree too.",
+                 name=certified.former_first)  # fmt: skip
+        flash(text, "wait")
     else:
         flash(_("You certified the protocol. A second person does so too."))
     if certified.inactive:

@@ -146,3 +146,15 @@ def test_the_minutes_document_has_a_secret_vote_with_counts_once_certified(
     }
     told = {row["name"]: row["value"] for row in after["numbers"]}
     assert (told["In favour"], told["Result"], told["Resolution"]) == ("1", "Adopted", "2027-1")
+
+
+def test_the_second_to_certify_reads_that_the_first_counts_no_more(browser, make):
+    ballot = make.ballot("closed", opens_at=days(-9), closes_at=days(-2), total_votes=1)
+    first = make.staff("membership", name="Nina Left")
+    browser.sign_in(first)
+    browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
+    first.state = "blocked"
+    browser.sign_in(make.staff("membership"))
+    browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
+    assert "Nina Left may not" in browser.get("governance.ballot", id=ballot.id).text
+    assert ballot.state == "closed"
