@@ -76,6 +76,9 @@ NOT_THERE_YET = N_(
     " join it there, or it invites them."
 )
 GIVEN_UP = N_("Nobody has two seats here: %(name)s leaves the earlier one (%(role)s).")
+NOT_BACK = Sentence(
+    N_("The earlier seat does not come back when the new one ends, unless it is given anew.")
+)
 BEFORE_THE_SEAT = Sentence(
     N_("This term is over before the seat begins. Enter it as a seat of its own.")
 )
@@ -424,11 +427,16 @@ def belongs(person: Person, organisation_id: UUID | None, *, now: datetime) -> b
 
 def describe_given_up(seat: BodySeat, *, handed_on: bool = False) -> Sequence[Sentence]:
     """Say which seats somebody leaves for a new one; if `handed_on`, only those in another role."""
-    return [
+    vacated = predecessors(seat)
+    given_up = [
         Sentence(GIVEN_UP, {"name": seat.person.name, "role": earlier.role})
-        for earlier in predecessors(seat)
+        for earlier in vacated
         if earlier.person_id == seat.person_id and not (handed_on and is_alike(earlier, seat))
     ]
+    changes_role = any(
+        each.person_id == seat.person_id and not is_alike(each, seat) for each in vacated
+    )
+    return [*given_up, NOT_BACK] if changes_role and seat.ends_at else given_up
 
 
 def why_inactive(seat: BodySeat, *, now: datetime) -> Sentence | None:

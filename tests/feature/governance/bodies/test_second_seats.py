@@ -93,3 +93,13 @@ def test_another_term_is_no_seat_given_up(office, session, make, group):
         term = {"starts_on": f"{days(21):%F}"}
         office.fill("governance.hand_on_seat", term, id=seats(session)[-1].id)
         assert "Nobody has two seats" not in office.get("governance.body", slug=group.slug).text
+
+
+@pytest.mark.parametrize("ends", [True, False])
+def test_a_short_term_in_another_role_says_that_the_seat_is_gone(office, make, group, ends):
+    seat = make.BodySeat(body=group)
+    last = f"{days(30):%F}" if ends else ""
+    answers = {"email": seat.person.email, "role": "chair", "ends_on": last}
+    office.fill("governance.appoint", answers, slug=group.slug)
+    page = office.get("governance.body", slug=group.slug)
+    assert ("The earlier seat does not come back" in page.text) is ends
