@@ -14,6 +14,7 @@ from portal.governance.bodies.service.successions import (
     HANDED_ON,
     following_seat,
     is_alike,
+    predecessors,
     successor_of,
 )
 from portal.models import Body, BodySeat, SeatRole
@@ -29,7 +30,7 @@ KEPT_BY_DEPUTIES = (
 def seats_with_deputies(seat: BodySeat) -> Sequence[BodySeat]:
     """Return the seats that somebody with a new one had before, and whose deputies are still there.
 
-    So it is when a seat was ended by mistake.
+    So it is when a seat was ended by mistake, or a term to come was withdrawn for the new one.
     """
     deputy = aliased(BodySeat)
     stand_in = exists().where(
@@ -37,8 +38,19 @@ def seats_with_deputies(seat: BodySeat) -> Sequence[BodySeat]:
         (deputy.ends_at.is_(None)) | (deputy.ends_at > seat.starts_at),
     )
     own = (BodySeat.body_id == seat.body_id, BodySeat.person_id == seat.person_id)
-    query = select(BodySeat).where(*own, BodySeat.ends_at <= seat.starts_at, stand_in)
-    return db.session.scalars(query.order_by(BodySeat.id)).all()
+    ended = (BodySeat.ends_at <= seat.starts_at) | (BodySeat.ends_at == BodySeat.starts_at)
+    query = select(BodySeat).where(*own, ended, stand_in).order_by(BodySeat.id)
+    return [
+        each
+        for each in db.session.scalars(query).all()
+        if each.starts_at <= seat.starts_at or replaces_withdrawn(seat, each)
+    ]
+
+
+def replaces_withdrawn(seat: BodySeat, withdrawn: BodySeat) -> bool:
+    """Tell whether a seat lasts into a withdrawn term that was not to follow somebody else."""
+    is_own = all(each.person_id == seat.person_id for each in predecessors(withdrawn))
+    return is_own and not is_past(seat, now=withdrawn.starts_at)
 
 
 def return_deputies(seat: BodySeat, *, now: datetime) -> None:

@@ -103,3 +103,22 @@ def test_a_short_term_in_another_role_says_that_the_seat_is_gone(office, make, g
     office.fill("governance.appoint", answers, slug=group.slug)
     page = office.get("governance.body", slug=group.slug)
     assert ("The earlier seat does not come back" in page.text) is ends
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("case", ["own term", "ends before", "seat of another"])
+def test_a_deputy_goes_from_a_withdrawn_term_to_the_one_in_its_place(
+    office, session, make, group, case
+):
+    seat = make.BodySeat(body=group, ends_at=days(10))
+    deputy = make.BodySeat(body=group, deputy_of=seat)
+    person = make.Person() if case == "seat of another" else seat.person
+    office.fill("governance.hand_on_seat", {"email": person.email}, id=seat.id)
+    withdrawn = seats(session, person=person)[-1]
+    office.send("governance.end_seat", id=withdrawn.id)
+    last = days(5 if case == "ends before" else 90)
+    answers = {"email": person.email, "role": "chair", "ends_on": f"{last:%F}"}
+    office.fill("governance.appoint", answers, slug=group.slug)
+    chair = seats(session, person=person)[-1]
+    [later] = seats(session, person=deputy.person, ends_at=None)
+    assert later.deputy_of == (chair if case == "own term" else withdrawn)
