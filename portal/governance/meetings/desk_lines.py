@@ -245,8 +245,9 @@ def minutes_to_approve(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the minutes that await approval by the actor or a member they represent.
 
     Those were there: the person with a vote, the member whoever spoke for it.
+    A person who has left the body is still asked, unless they are of the office.
     """
-    if not actor.seats:
+    if not actor.seats and policy.office(actor):
         return None
     seats = select(BodySeat.id).where(BodySeat.person_id == actor.id, BodySeat.votes)
     in_person, for_member = (
@@ -262,10 +263,11 @@ def minutes_to_approve(*, actor: Actor, now: datetime) -> DeskQuery | None:
             (MemberAttendance, MemberAttendance.organisation_id.in_(actor.represented_ids)),
         )
     )
+    sits = BodyMeeting.body_id.in_(actor.body_ids)
+    as_person = sits & in_person if policy.office(actor) else in_person
     return select(*columns(number=case((in_person, 1), else_=0), **OF_MEETING)).where(
         BodyMeeting.state == BodyMeetingState.MINUTED,
-        BodyMeeting.body_id.in_(actor.body_ids),
-        in_person | for_member,
+        as_person | (sits & for_member),
     )
 
 

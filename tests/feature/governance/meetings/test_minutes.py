@@ -469,3 +469,12 @@ def test_sending_them_warns_of_every_item_that_was_not_decided(browser, make, pa
     browser.sign_in(kari)
     page = browser.get("governance.meeting", id=past_meeting.id)
     assert "A loan; A lease. Send the minutes without that?" in str(page)
+
+
+@pytest.mark.both_databases
+def test_who_has_left_finds_the_minutes_on_their_desk(browser, session, sent, eva):
+    leave(session, sent, eva)
+    browser.sign_in(eva)
+    assert "Approve the minutes" in browser.get("site.desk").text
+    browser.press("governance.minutes", "Approve the minutes", id=sent.id)
+    assert "Approve the minutes" not in browser.get("site.desk").text
