@@ -103,3 +103,14 @@ def test_a_draft_of_the_strategy_warns_of_an_action_that_it_drives(office, make,
     assert "was dissolved, but this draft" in office.get(f"governance.{view}", id=id).text
     office.fill("governance.edit_strategy_action", {"body_id": ""}, id=action.id)
     assert "was dissolved, but" not in office.get(f"governance.{view}", id=id).text
+
+
+def test_it_adopted_the_first_strategy_no_later_than_its_last_day(office, make):
+    board = make.Body(slug="board", dissolved_on=days(-10).date())
+    draft = make.StrategyAim(strategy__state="draft", strategy__resolution=None).strategy
+    told = {"body_id": str(board.id), "decided_on": f"{days(-9):%F}"}
+    page = office.fill("governance.adopt_first_strategy", told, id=draft.id, expect=422)
+    assert "The body was dissolved on" in page.select_one("#decided_on-error").text
+    told["decided_on"] = str(board.dissolved_on)
+    office.fill("governance.adopt_first_strategy", told, id=draft.id)
+    assert draft.resolution.decided_on == board.dissolved_on

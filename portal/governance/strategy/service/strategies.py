@@ -14,6 +14,7 @@ from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.queries.seats import has_left
+from portal.governance.meetings.service.meetings import DISSOLVED
 from portal.governance.meetings.service.resolutions import next_number
 from portal.governance.strategy import mails, rules
 from portal.governance.strategy.audit_actions import StrategyAuditAction
@@ -368,6 +369,8 @@ def adopt_first(
         raise Refused(NOT_THE_FIRST)
     if decided_on > rules.local_day(now=now):
         raise Mistake("decided_on", NOT_YET)
+    if body.dissolved_on and decided_on > body.dissolved_on:
+        raise Mistake("decided_on", Sentence(DISSOLVED, {"day": body.dissolved_on}))
     served = cluster.profile()
     with language.in_language(served.language if served else "en"):
         title, text = (str(language.localized_text(strategy, name)) for name in ("title", "text"))
