@@ -12,6 +12,7 @@ from portal.extensions import db
 from portal.members.accounts import policy
 from portal.members.accounts.mails import staff_roles as mails
 from portal.members.accounts.queries import email_owners
+from portal.members.accounts.service.accounts import revoke_mailed_links
 from portal.members.accounts.workflow import PERSON
 from portal.members.audit_actions import MemberAction
 from portal.models import PORTAL, Actor, LoginSession, Person, PersonState, StaffGrant, StaffRole
@@ -131,7 +132,7 @@ def guard_last(person: Person, role: StaffRole) -> None:
 
 
 def block(person: Person, *, actor: Actor, now: datetime) -> None:
-    """Let somebody sign in no more, and end their sessions at once."""
+    """Let somebody sign in no more: end their sessions and links, and forget their browsers."""
     grants = select(StaffGrant.id).where(
         StaffGrant.person_id == person.id,
         StaffGrant.role == StaffRole.ADMINISTRATOR,
@@ -140,6 +141,8 @@ def block(person: Person, *, actor: Actor, now: datetime) -> None:
     if db.session.scalar(grants):
         guard_last(person, StaffRole.ADMINISTRATOR)
     step = PERSON.make("block", person, actor=actor, now=now)
+    person.browsers_from = now
+    revoke_mailed_links(person.id, now=now)
     end_sessions(person.id, now=now, reason="blocked")
     signals.send(PERSON_BLOCKED, person, now=now)
     audit.record(MemberAction.BLOCKED, person, actor=actor, now=now, about=About(step=step))
