@@ -57,6 +57,7 @@ def init_app() -> None:
         withdrawal.end_applications_of_duplicate,
         articles.note_merge,
         cohorts.end_waits_of_survivor,
+        initiatives.continue_contracts_of_survivor,
     )
     hook_into(
         signals.ORGANISATION_RENAMED, company_records.follow_rename, place_owners.follow_rename

@@ -30,6 +30,7 @@ from portal.models import (
     InitiativePerson,
     InitiativeRole,
     InitiativeState,
+    Organisation,
     PartnerRole,
     PersonState,
     initiative_article,
@@ -247,6 +248,16 @@ def pass_contracts_on(former: InitiativePartner, *, today: date) -> None:
     for other in db.session.scalars(others.order_by(InitiativePartner.id)).all():
         if is_same(former, other):
             continue_contracts(other, today=today)
+
+
+def continue_contracts_of_survivor(organisation_id: UUID, *, now: datetime) -> None:
+    """Let running contracts go on after a merge, where only one of the two is a partner still."""
+    survivor_id = db.session.get_one(Organisation, organisation_id).merged_into_id
+    left = select(InitiativePartner).where(
+        InitiativePartner.organisation_id == survivor_id, InitiativePartner.left_on.is_not(None)
+    )
+    for former in db.session.scalars(left.order_by(InitiativePartner.id)).all():
+        pass_contracts_on(former, today=today(now=now))
 
 
 def end_partner(partner: InitiativePartner, *, actor: Actor, now: datetime) -> None:

@@ -450,3 +450,16 @@ def test_links_of_earlier_letters_lead_to_what_they_spoke_of(browser, make, staf
     assert "Lost and Found" in browser.open("GET", proposal).main.text
     invitation = path_in(letters("new@example.org")[0], "/invitations/")
     assert browser.open("GET", invitation).h1.text == "You are invited to join Lost"
+
+
+@pytest.mark.parametrize("kept_has_left", [True, False])
+def test_running_contracts_go_on_with_the_partner_that_stayed(browser, make, merged, kept_has_left):
+    partner = make.InitiativePartner()
+    former = make.InitiativePartner(initiative=partner.initiative, left_on=days(-5).date())
+    running = make.InitiativeContract(partner=former)
+    ended = make.InitiativeContract(partner=former, title="Pilot", ends_on=days(-9).date())
+    kept, lost = (former, partner) if kept_has_left else (partner, former)
+    merged(lost.organisation, kept.organisation)
+    browser.sign_in(make.staff("programmes"))
+    assert running.title in browser.get("site.desk").text
+    assert (running.partner, ended.partner) == (partner, former)
