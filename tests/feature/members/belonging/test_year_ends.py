@@ -253,3 +253,13 @@ def test_other_staff_do_not_read_why_a_member_was_excluded(browser, make, row, a
     assert "Suspected" in browser.get("members.organisation", slug=row.organisation.slug).text
     browser.sign_in(make.staff("events"))
     assert "Suspected" not in browser.get("members.organisation", slug=row.organisation.slug).text
+
+
+def test_who_takes_an_exclusion_back_is_warned_that_a_notice_is_gone(
+    browser, make, row, as_staff, as_member
+):
+    make.MembershipTerms(two_exclude=False)
+    as_member("members.resign", {"why": "We move.", "sure": "y"})
+    as_staff("members.exclude", {"reason": "Debts."})
+    page = browser.get("members.membership", slug=row.organisation.slug)
+    assert page.select_one("[data-confirm*='If it had given notice, enter that end again.']")
