@@ -243,3 +243,17 @@ def test_a_name_that_staff_typed_as_the_register_has_it_leaves_the_desk(
     for name, is_news in (("Fjordlyd Sør AS", True), ("Fjordlyd Norge AS", False)):
         browser.fill("members.identity", {"legal_name": name}, slug=company.slug)
         assert ("says something new" in browser.get("site.desk").text) is is_news
+
+
+def test_staff_find_again_what_they_left(app, session, make, browser, answers, company):
+    def is_linked_for(person):
+        browser.sign_in(person)
+        page = browser.get("members.identity", slug=company.slug)
+        return bool(page.select(f"a[href='/organisations/{company.slug}/register']"))
+
+    staff = make.staff("membership")
+    assert not is_linked_for(staff)
+    ask(app, session, answers, register_entry(LYD, "FJORDLYD NORGE AS"))
+    browser.press("members.company_record", "Leave it as it is", slug=company.slug)
+    assert is_linked_for(staff)
+    assert not is_linked_for(make.colleague(company))

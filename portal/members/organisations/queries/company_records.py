@@ -1,5 +1,6 @@
 """What the pages about the register of companies find."""
 
+from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
@@ -16,3 +17,9 @@ def company_record(slug: str, *, actor: Actor) -> CompanyRecord:
         .options(joinedload(CompanyRecord.organisation))
     )
     return present(db.session.scalar(rows))
+
+
+def has_record(organisation: Organisation) -> bool:
+    """Tell whether the register says anything of an organisation."""
+    rows = select(CompanyRecord.name).filter_by(organisation_id=organisation.id)
+    return bool(db.session.scalar(rows))

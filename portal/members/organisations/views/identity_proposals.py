@@ -8,8 +8,8 @@ from portal.members.accounts import policy as accounts_policy
 from portal.members.blueprint import bp
 from portal.members.organisations import policy as organisations_policy
 from portal.members.organisations.forms.identity_proposals import DeclineForm, IdentityForm
+from portal.members.organisations.queries import company_records, organisations
 from portal.members.organisations.queries import identity_proposals as identity_proposals_queries
-from portal.members.organisations.queries import organisations
 from portal.members.organisations.service import identity_proposals as identity_proposals_service
 from portal.members.organisations.workflow import PROPOSAL
 from portal.models import Organisation, OrganisationProposal
@@ -28,7 +28,10 @@ def identity(organisation: Organisation, form: IdentityForm) -> ResponseReturnVa
     if not form.accepted:
         page = "members/proposals/identity.html"
         waits = identity_proposals_queries.open_proposal_id(organisation)
-        return form.page(page, organisation=organisation, at_once=at_once, waits=waits)
+        has_record = company_records.has_record(organisation)
+        return form.page(
+            page, organisation=organisation, at_once=at_once, waits=waits, has_record=has_record
+        )
     save_identity(organisation, form, at_once=at_once)
     return redirect(url_for(".organisation", slug=organisation.slug))
 
