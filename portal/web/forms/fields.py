@@ -128,14 +128,14 @@ class MarkedText(Prose):
 
 
 class MaxLength(Length):  # type: ignore[misc]  # WTForms has no type hints
-    """Limit a text to so many characters."""
+    """Limit a text to so many characters. A stored one may stay: it can be a longer copy."""
 
     def __init__(self, characters: int) -> None:
         super().__init__(max=characters)
 
     def __call__(self, _form: BaseForm, field: Field) -> None:
         """Refuse a longer one, with the number as its reader writes it."""
-        if len(field.data or "") > self.max:
+        if len(field.data or "") > self.max and field.data != field.object_data:
             message = gettext("Write at most %(most)s characters.", most=number(self.max))
             raise ValidationError(message)
 

@@ -408,3 +408,17 @@ def test_silence_stands_on_the_desk_of_the_manager_alone_until_a_talk(
     assert "Nothing is heard from Two" in browser.get("site.desk").text
     make.ContactNote(organisation=two.organisation)
     assert "Nothing is heard" not in browser.get("site.desk").text
+
+
+def test_a_milestone_with_a_long_text_of_the_programme_is_moved(browser, session, team, join):
+    cohort = join("One").cohort
+    browser.sign_in(team)
+    words = {"title": "A sale", "days_after": "120", "description": "x" * 5000}
+    browser.fill("programmes.milestone_templates", words, id=cohort.programme_id)
+    browser.fill("programmes.give_milestone", id=cohort.id)
+    milestone, later = session.scalars(select(Milestone)).one(), days(40).date()
+    browser.fill("programmes.edit_milestone", {"due_on": later.isoformat()}, id=milestone.id)
+    assert (milestone.due_on, milestone.description) == (later, words["description"])
+    another = {"description": "y" * 5000}
+    page = browser.fill("programmes.edit_milestone", another, id=milestone.id, expect=422)
+    assert "Write at most 4,000 characters." in page.text
