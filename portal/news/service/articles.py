@@ -205,7 +205,7 @@ def detail_values(article: Article) -> dict[str, object]:
 def change_address(article: Article, new_address: str, *, now: datetime) -> None:
     """Give an article another address; one that readers had leads to the new one for good."""
     new = slug(new_address)
-    if new == article.slug:
+    if article.slug in (new, new_address):  # a long one with a number would be cut
         return
     if not new:
         raise Mistake("slug", NO_LETTER)

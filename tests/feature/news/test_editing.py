@@ -304,3 +304,14 @@ def test_the_list_shows_what_stands_where(desk, make):
         page = desk.get("news.manage", phase=phase)
         assert {link.text for link in page.select("tbody a")} == titles
     assert {a.text for a in desk.get("news.manage", language="nb").select("tbody a")} == {"Later"}
+
+
+@pytest.mark.usefixtures("noon")
+def test_a_long_address_with_a_number_stays_when_details_are_saved(desk, session):
+    series = "Monthly letter from the cluster to its members and its partners"
+    for month in ("May", "June"):
+        article = written(desk, session, title=f"{series}: {month}")
+    address = article.slug
+    assert len(address) > 60
+    desk.fill("news.edit_details", {"byline": "The office"}, id=article.id)
+    assert (article.slug, article.byline) == (address, "The office")
