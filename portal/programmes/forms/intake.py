@@ -6,6 +6,7 @@ from uuid import UUID
 
 from flask import request
 from flask_babel import lazy_gettext as _
+from wtforms import HiddenField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired
 
@@ -44,6 +45,9 @@ class TakeInTogetherForm(Form):
         validate_choice=False,  # the service reports applications that are gone
     )
     met = TickField(_("Terms that are met"), coerce=read_term, validate_choice=False)
+    #: The boxes of the applications that the page listed.
+    listed = HiddenField()
+    met_at_first: Sequence[tuple[UUID, UUID]] = ()
     criteria: Sequence[Criterion] = ()
     rows: Sequence[ResultRow] = ()
     correctable: Sequence[ResultRow] = ()
@@ -71,7 +75,18 @@ class TakeInTogetherForm(Form):
         form.criteria, form.rows, form.everything = criteria, rows, everything
         form.correctable = [row for row in offered if row.correctable_until > now]
         form.more = len(received) > len(offered)
+        form.met_at_first = [read_term(each) for each in met]
         return form
+
+    def page(self, template: str, **context: object) -> tuple[str, int]:
+        """Keep the ticks of terms only where the application was listed as it is now."""
+        boxes = [choice.value for choice in self.applications.choices]
+        listed = set((self.listed.data or "").split())
+        unchanged = {read_application(box)[0] for box in boxes if box in listed}
+        kept = [(id, term) for id, term in self.met.data or () if id in unchanged]
+        self.met.data = kept + [(id, term) for id, term in self.met_at_first if id not in unchanged]
+        self.listed.data = " ".join(boxes)
+        return super().page(template, **context)
 
     def checked_applications(self) -> Mapping[UUID, CheckedApplication]:
         """Return what was ticked, with the terms that each application meets."""

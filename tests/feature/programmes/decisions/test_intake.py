@@ -8,6 +8,7 @@ from sqlalchemy import func, select
 from portal.core import clock
 from portal.models import ApplicationState, DeadlineExtension, EligibilityCheck
 from tests.feature.programmes.records import actions
+from tests.support.browser import data_to_submit
 
 S = ApplicationState
 
@@ -92,3 +93,21 @@ def test_what_can_be_corrected_waits(browser, session, call, submission, others,
     page = browser.get("programmes.call_applications", id=call.id)
     assert "Not taken in: Nordlys Graphics. Can be corrected until" in page.text
     assert submission.state is S.SUBMITTED
+
+
+def test_a_refused_form_shows_the_terms_of_what_came_or_changed_meanwhile(
+    browser, session, make, call, others, team, colleague
+):
+    (aurora, brim), term = others, call.criteria[0]
+    browser.sign_in(team)
+    page = browser.get("programmes.take_in_together", id=call.id)
+    mine, theirs = f"{aurora.id}:{term.id}", f"{brim.id}:{term.id}"
+    del page.select_one(f"[value='{mine}']")["checked"]
+    make.Application(call=call, sent=True)
+    said = {"met": False, "checked_by_id": colleague.id, "checked_at": clock.now()}
+    session.add(EligibilityCheck(application_id=brim.id, criterion_id=term.id, **said))
+
+    given = data_to_submit(page.select_one("main form"))
+    page = browser.send("programmes.take_in_together", given, id=call.id, expect=422)
+
+    assert {box["value"] for box in page.select("[name=met]:not([checked])")} == {mine, theirs}
