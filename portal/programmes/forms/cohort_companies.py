@@ -33,6 +33,7 @@ from portal.web.forms.ticks import TickField
 LINE = MaxLength(160)
 TEXT = MaxLength(5000)
 #: What a list of companies sends along with those that are ticked: nothing is filled in yet.
+#: It stands in the address too, so that the page does not tick all when it is opened anew.
 TICKED = "ticked"
 
 
@@ -53,7 +54,7 @@ class ChosenCompaniesForm(Form):
         form.companies.choices = [
             SelectChoice(e.id, e.organisation.display_name) for e in companies
         ]
-        if not form.is_submitted():
+        if not form.is_submitted() and TICKED not in request.args:
             chosen = CompanyFilter.of(request.args)
             form.companies.data = [each.id for each in companies]
             if chosen.query_args():

@@ -422,3 +422,23 @@ def test_a_milestone_with_a_long_text_of_the_programme_is_moved(browser, session
     another = {"description": "y" * 5000}
     page = browser.fill("programmes.edit_milestone", another, id=milestone.id, expect=422)
     assert "Write at most 4,000 characters." in page.text
+
+
+@pytest.mark.parametrize("attribute", ["action", "formaction"])
+def test_changing_the_language_does_not_turn_some_ticks_into_all(
+    browser, team, cohort, join, attribute
+):
+    one, _two = join("One"), join("Two")
+    browser.sign_in(team)
+    answers = {"title": "Talk to ten customers", "days_after": "120"}
+    browser.fill("programmes.milestone_templates", answers, id=cohort.programme_id)
+    page = browser.get("programmes.cohort", id=cohort.id)
+    address = page.select_one(f"[aria-labelledby=companies] [{attribute}]")[attribute]
+    ticked = {"csrf_token": browser.token(), "ticked": "1", "companies": str(one.id)}
+    page = browser.open("POST", address, data=ticked, expect=200)
+    assert len(page.select("[name=companies][checked]")) == 1
+    headers = {"Sec-Fetch-Site": "same-origin", "Referer": f"http://localhost{address}"}
+    browser.open("POST", "/language", data={"language": "nb"}, headers=headers, expect=302)
+    browser.language = "nb"
+    page = browser.open("GET", browser.response.location)
+    assert [box.has_attr("checked") for box in page.select("[name=companies]")] == [False, False]
