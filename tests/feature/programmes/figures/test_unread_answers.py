@@ -164,3 +164,15 @@ def test_a_cleared_applicant_is_named_only_while_it_agrees(
     assert (name in browser.get("site.desk").text) is agrees
     page = browser.get("programmes.cohort_figures", id=cohort.id).text
     assert (name in page, "Accept all" in page) == (agrees, agrees)
+
+
+def test_the_page_says_when_more_wait_than_it_lists(browser, make, team, cohort, monkeypatch):
+    for _company in range(3):
+        place = make.Participation(cohort=cohort)
+        make.FigureRequest(participation=place, state="answered", answered_at=FIRST)
+    browser.sign_in(team)
+    assert "are shown" not in browser.get("programmes.cohort_figures", id=cohort.id).text
+    monkeypatch.setattr("portal.programmes.views.portfolio.LISTED", 2)
+    page = browser.get("programmes.cohort_figures", id=cohort.id)
+    assert "Accept all that wait: 3" in page.text
+    assert "The first 2 are shown." in page.text
