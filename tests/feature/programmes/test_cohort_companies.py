@@ -442,3 +442,14 @@ def test_changing_the_language_does_not_turn_some_ticks_into_all(
     browser.language = "nb"
     page = browser.open("GET", browser.response.location)
     assert [box.has_attr("checked") for box in page.select("[name=companies]")] == [False, False]
+
+
+def test_only_companies_that_take_part_can_be_ticked(browser, team, cohort, join):
+    here = join("Here")
+    join("Gone", state=ParticipationState.LEFT_EARLY, left_on=days(-1).date())
+    browser.sign_in(team)
+    page = browser.get("programmes.cohort", id=cohort.id)
+    assert [box["value"] for box in page.select("[name=companies]")] == [str(here.id)]
+    page = browser.get("programmes.cohort", id=cohort.id, state="left_early")
+    assert names(page) == ["Gone"]
+    assert "who are ticked" not in page.text
