@@ -43,7 +43,7 @@ from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
 from portal.platform.organisations import is_affiliated, people_of, people_who_bind
 from portal.programmes.audit_actions import FigureAction
-from portal.programmes.queries.portfolio_scope import is_withdrawn
+from portal.programmes.queries.portfolio_scope import is_forgotten, is_withdrawn
 from portal.programmes.rules import figure_times as times
 from portal.programmes.rules.figure_times import FigureTime, ParticipationPeriod
 
@@ -79,7 +79,9 @@ def with_company() -> Sequence[ORMOption]:
 
 def figure_request(id: UUID, *, actor: Actor) -> FigureRequest:
     """Return a request for figures that this person may see. Raises Missing otherwise."""
-    statement = FigureRequest.visible_to(actor).where(FigureRequest.id == id)
+    statement = FigureRequest.visible_to(actor).where(
+        FigureRequest.id == id, ~FigureRequest.application.has(is_forgotten())
+    )
     return present(db.session.scalar(statement.options(*with_company())))
 
 

@@ -15,6 +15,7 @@ from portal.extensions import db
 from portal.models import (
     Actor,
     AnySelect,
+    Application,
     Figure,
     FigureMoment,
     FigureRequest,
@@ -222,10 +223,17 @@ def totals(
 
 
 def all_requests(scope: Scope, *, actor: Actor) -> Sequence[ResultRow]:
-    """Return every request in order of time, for a file. Refuses more than a file takes."""
-    statement = select_requests(actor=actor).add_columns(
-        FigureRequest.application_id, FigureRequest.moment, FigureRequest.months,
-        FigureRequest.as_of, Organisation.number,
+    """Return every request in order of time, for a file. Refuses more than a file takes.
+
+    A forgotten applicant still counts in the sums, so it stays, under its application's reference.
+    """
+    name = case((is_forgotten(), Application.reference), else_=Organisation.display_name)
+    number = case((~is_forgotten(), Organisation.number))
+    requests = select_requests(actor=actor).outerjoin(FigureRequest.application)
+    statement = requests.with_only_columns(
+        FigureRequest.id, FigureRequest.state, FigureRequest.fate, FigureRequest.application_id,
+        FigureRequest.moment, FigureRequest.months, FigureRequest.as_of,
+        name.label("display_name"), number.label("number"),
     )  # fmt: skip
     rows = db.session.execute(statement.where(is_in_scope(scope)).limit(MOST + 1)).all()
     if len(rows) > MOST:

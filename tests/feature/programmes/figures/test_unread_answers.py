@@ -176,3 +176,22 @@ def test_the_page_says_when_more_wait_than_it_lists(browser, make, team, cohort,
     page = browser.get("programmes.cohort_figures", id=cohort.id)
     assert "Accept all that wait: 3" in page.text
     assert "The first 2 are shown." in page.text
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(("cleared", "agreed"), [(FIRST, None), (FIRST, FIRST), (None, None)])
+def test_neither_file_nor_request_names_a_forgotten_applicant(
+    browser, team, cohort, of_applicant, cleared, agreed
+):
+    application, company = of_applicant.application, of_applicant.organisation
+    application.cleared_at, application.figures_agreed_at = cleared, agreed
+    company.number_kind, company.number = "norwegian", "923609016"
+    named = bool(agreed or not cleared)
+    browser.sign_in(team)
+    browser.get("programmes.export_cohort_figures", id=cohort.id, kind="csv")
+    file = browser.response.text
+    assert (company.display_name in file, company.number in file) == (named, named)
+    assert (application.reference in file) is not named
+    browser.get("programmes.figure_request", id=of_applicant.id, expect=200 if named else 404)
+    page = browser.get("programmes.assess", id=application.id)
+    assert (str(of_applicant.id) in str(page)) is named
