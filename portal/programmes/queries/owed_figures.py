@@ -9,6 +9,7 @@ from sqlalchemy import ColumnElement, Subquery, case, exists, func, select
 from portal.extensions import db
 from portal.models import (
     Actor,
+    Affiliation,
     AnySelect,
     Application,
     Call,
@@ -22,6 +23,7 @@ from portal.models import (
 )
 from portal.models.base import is_one_of
 from portal.platform import cluster
+from portal.platform.auth.roles import in_force
 from portal.programmes.queries.figure_requests import AT_ONCE, CALL, RULES, UNANSWERED, is_replaced
 from portal.programmes.queries.portfolio_scope import is_forgotten
 from portal.programmes.queries.programmes import is_up_to, select_cohorts_in_charge
@@ -92,12 +94,19 @@ def select_answers_on_desk(actor: Actor, *, now: datetime) -> Subquery:
         .join(FigureRequest.participation)
         .where(is_up_to(actor, now=now))
     )
+    is_in_charge = Call.cohort_id.in_(select_cohorts_in_charge(actor, now=now))
+    is_managers_company = exists().where(
+        Cohort.id == Call.cohort_id,
+        Affiliation.person_id == Cohort.manager_id,
+        Affiliation.organisation_id == FigureRequest.organisation_id,
+        *in_force(Affiliation, now=now),
+    )
     of_applicants = (
         unread.add_columns(Call.cohort_id)
         .join(FigureRequest.application)
         .join(Application.call)
         .where(FigureRequest.participation_id.is_(None))  # lets the index of unread ones serve
-        .where(Call.cohort_id.in_(select_cohorts_in_charge(actor, now=now)), ~is_forgotten())
+        .where(is_in_charge | is_managers_company, ~is_forgotten())
     )
     return of_participants.union_all(of_applicants).subquery()
 

@@ -195,3 +195,15 @@ def test_neither_file_nor_request_names_a_forgotten_applicant(
     browser.get("programmes.figure_request", id=of_applicant.id, expect=200 if named else 404)
     page = browser.get("programmes.assess", id=application.id)
     assert (str(of_applicant.id) in str(page)) is named
+
+
+@pytest.mark.both_databases
+def test_colleagues_read_the_answer_of_the_managers_own_applicant(
+    browser, make, team, of_applicant
+):
+    browser.sign_in(make.staff("programmes"))
+    assert "Read the figures" not in browser.get("site.desk").text
+    make.Affiliation(person=team, organisation=of_applicant.organisation)
+    assert "Read the figures" in browser.get("site.desk").text
+    browser.sign_in(team)
+    assert "Read the figures" not in browser.get("site.desk").text
