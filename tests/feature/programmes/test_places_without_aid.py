@@ -140,3 +140,5 @@ def test_the_worth_of_a_place_left_unsigned_is_asked_if_it_began(
     browser.fill("aid.enter_earlier", worth, slug=company.slug, place=place.id)
     assert not places_to_value(browser, team)
     browser.get("programmes.settle_aid", id=place.id)
+    address = browser.address("programmes.settle_aid", id=place.id)
+    assert browser.get("programmes.participation", id=place.id).select(f"a[href='{address}']")
