@@ -20,6 +20,7 @@ from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.exchange_rates import EURO, KRONER, store_rate
 from portal.platform.language import in_both, localized_text, translate
+from portal.platform.locks import lock
 from portal.platform.versions import require_version
 
 FIELDS = ("name_en", "name_nb", "basis_en", "basis_nb", "ceiling", "years", "register_days")
@@ -111,14 +112,18 @@ def describe_limits(scheme: AidScheme) -> Bilingual:
 
 def stop_offering(scheme: AidScheme, *, actor: Actor, now: datetime) -> None:
     """Offer a legal basis for new aid no more; what names it already keeps it."""
-    scheme.archived_at = scheme.archived_at or now
-    audit.record(AidAction.SCHEME_ARCHIVED, scheme, actor=actor, now=now)
+    lock(scheme)
+    if scheme.archived_at is None:
+        scheme.archived_at = now
+        audit.record(AidAction.SCHEME_ARCHIVED, scheme, actor=actor, now=now)
 
 
 def offer_again(scheme: AidScheme, *, actor: Actor, now: datetime) -> None:
     """Offer a legal basis for new aid again."""
-    scheme.archived_at = None
-    audit.record(AidAction.SCHEME_RESTORED, scheme, actor=actor, now=now)
+    lock(scheme)
+    if scheme.archived_at is not None:
+        scheme.archived_at = None
+        audit.record(AidAction.SCHEME_RESTORED, scheme, actor=actor, now=now)
 
 
 def correct_industry(organisation: Organisation, code: str, *, actor: Actor, now: datetime) -> None:

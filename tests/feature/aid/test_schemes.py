@@ -5,9 +5,18 @@ from datetime import UTC, date, datetime
 import pytest
 from sqlalchemy import select
 
+from portal.aid.audit_actions import AidAction
 from portal.aid.notices import contents
 from portal.core import clock
-from portal.models import AidEntry, AidKind, AidNotice, AidScheme, ExchangeRate, TicketType
+from portal.models import (
+    AidEntry,
+    AidKind,
+    AidNotice,
+    AidScheme,
+    AuditEvent,
+    ExchangeRate,
+    TicketType,
+)
 from portal.platform.language import in_language
 
 
@@ -256,3 +265,12 @@ def test_wrong_years_are_refused_in_our_words(browser, make, staff, years, error
     browser.sign_in(staff)
     page = browser.fill("aid.edit_scheme", {"years": years}, id=make.AidScheme().id, expect=422)
     assert error in page.select_one("#years-error").text
+
+
+def test_stopping_or_offering_twice_is_recorded_once(browser, session, make):
+    scheme = make.AidScheme()
+    browser.sign_in(make.staff("programmes"))
+    for move in ("archive", "archive", "restore", "restore"):
+        browser.send(f"aid.{move}_scheme", id=scheme.id)
+    actions = select(AuditEvent.action).filter_by(subject_id=scheme.id).order_by(AuditEvent.seq)
+    assert session.scalars(actions).all() == [AidAction.SCHEME_ARCHIVED, AidAction.SCHEME_RESTORED]
