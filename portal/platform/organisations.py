@@ -15,6 +15,7 @@ from portal.extensions import db
 from portal.models import Actor, Affiliation, AffiliationRole, Organisation, Person, PersonState
 from portal.models.members.addresses import is_reachable
 from portal.models.members.people import is_notified
+from portal.models.members.visibility import Field, PersonVisibility, counted_as, visible_column
 
 #: The reason that a role keeps which ended in a merge.
 MERGE_REASON = "merged"
@@ -101,6 +102,21 @@ def people_of(organisation_id: UUID, *, now: datetime) -> Sequence[Row[UUID, str
     people = select_affiliated(organisation_id, now=now).where(Person.state == PersonState.ACTIVE)
     columns = people.with_only_columns(Person.id, Person.name, Affiliation.role)
     return db.session.execute(columns.limit(MOST_PEOPLE)).all()
+
+
+def people_with_addresses(
+    organisation_id: UUID, *, actor: Actor, now: datetime
+) -> Sequence[Row[UUID, str, AffiliationRole, str | None]]:
+    """Return an organisation's people with `email`, where staff or a colleague may see it."""
+    viewer = counted_as(organisation_id, actor=actor, member=False)
+    email = visible_column(Field.EMAIL, viewer=viewer).label("email")
+    people = (
+        select_affiliated(organisation_id, now=now)
+        .outerjoin(PersonVisibility, PersonVisibility.person_id == Person.id)
+        .where(Person.state == PersonState.ACTIVE)
+        .with_only_columns(Person.id, Person.name, Affiliation.role, email)
+    )
+    return db.session.execute(people.limit(MOST_PEOPLE)).all()
 
 
 def people_to_notify(

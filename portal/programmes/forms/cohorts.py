@@ -14,7 +14,7 @@ from portal.models import Cohort, Milestone, Participation
 from portal.platform import cluster
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import localized_text
-from portal.platform.organisations import people_of
+from portal.platform.organisations import people_with_addresses
 from portal.programmes.forms.applications import ForOrganisationForm
 from portal.programmes.queries.cohorts import is_untouched
 from portal.programmes.queries.milestones import planned_together
@@ -22,7 +22,7 @@ from portal.programmes.queries.programmes import programmes
 from portal.programmes.queries.support import still_taken_back
 from portal.programmes.rules.cohorts import usual_first_day
 from portal.programmes.service.milestones import MilestoneWords
-from portal.web.forms.choices import keep_choice
+from portal.web.forms.choices import distinct_names, keep_choice
 from portal.web.forms.fields import DayField, MaxLength, Prose, Trimmed
 from portal.web.forms.form import BlankForm, Edited, Form, SeenFingerprint
 from portal.web.forms.organisations import OrganisationField
@@ -73,9 +73,11 @@ class CompanyDaysForm(Form):
 
 
 def people_choices(participation: Participation) -> list[SelectChoice]:
-    """Return the people of a company as choices."""
-    ours = people_of(participation.organisation_id, now=request_time())
-    return [SelectChoice(str(person.id), person.name) for person in ours]
+    """Return the people of a company as choices; namesakes with their address, else their role."""
+    actor, now = current_actor(), request_time()
+    ours = people_with_addresses(participation.organisation_id, actor=actor, now=now)
+    rows = [(row.id, row.name, row.email or gettext(row.role.label)) for row in ours]
+    return [SelectChoice(str(id), name) for id, name in distinct_names(rows).items()]
 
 
 def as_choice(value: object) -> str:

@@ -450,3 +450,17 @@ def test_staff_read_that_what_is_overdue_ends_as_missed(browser, milestone, plac
         browser.get("programmes.finish_participation", id=place.id),
     ):
         assert ("count as missed" in page.text) is (state == "active")
+
+
+@pytest.mark.parametrize("page", ["plan_milestone", "name_responsible"])
+@pytest.mark.parametrize("is_staff", [True, False])
+def test_namesakes_differ_by_what_the_reader_may_see(browser, make, team, page, is_staff):
+    place = make.Participation()
+    one = make.colleague(place.organisation, "representative")
+    other = make.colleague(place.organisation, "member")
+    one.name = other.name = "Kari Nes"
+    browser.sign_in(team if is_staff else other)
+    options = browser.get(f"programmes.{page}", id=place.id).select("option")
+    names = {option.text for option in options if "Kari Nes" in option.text}
+    assert len(names) == 2
+    assert (f"Kari Nes, {one.email}" in names) is is_staff
