@@ -17,6 +17,8 @@ from portal.programmes.queries.cohorts import company_to_notify
 from portal.programmes.queries.mentor_sessions import coming_sessions
 from portal.programmes.queries.mentorings import open_mentorings
 
+Readers = list[tuple[Participation, Sequence[Person]]]
+
 
 def mentor_to_notify(mentor: Mentor) -> Sequence[Person]:
     """Return the mentor, if letters may go to them."""
@@ -60,15 +62,32 @@ def not_told_of_absence(
     mentor: Mentor, first: date = date.min, last: date = date.max, *, now: datetime
 ) -> Sequence[str]:
     """Name the companies that no letter would reach if a mentor left for some days, or for good."""
-    readers = [
-        (each.participation, company_to_notify(each.participation, now=now))
-        for each in open_mentorings(Mentoring.mentor_id == mentor.id)
-    ]
+    readers = readers_of_mentorings(mentor, now=now)
     readers += [
         (each.participation, people_of_company(each, now=now))
         for each in coming_sessions(mentor, now=now, most=None)
         if each.participation and first <= today(now=each.starts_at) <= last
     ]
+    return name_unreached(readers)
+
+
+def not_told_of_return(mentor: Mentor, *, now: datetime) -> Sequence[str]:
+    """Name the companies that no letter would reach if a mentor came back early."""
+    if mentor.away_until is None or mentor.away_until < today(now=now):
+        return []
+    return name_unreached(readers_of_mentorings(mentor, now=now))
+
+
+def readers_of_mentorings(mentor: Mentor, *, now: datetime) -> Readers:
+    """Return the companies that a mentor follows, each with those who are written to."""
+    return [
+        (each.participation, company_to_notify(each.participation, now=now))
+        for each in open_mentorings(Mentoring.mentor_id == mentor.id)
+    ]
+
+
+def name_unreached(readers: Readers) -> Sequence[str]:
+    """Name the companies of whose people no letter reaches any."""
     names = {
         place.organisation.display_name
         for place, people in readers

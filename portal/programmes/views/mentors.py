@@ -18,7 +18,7 @@ from portal.programmes.queries import mentor_sessions as session_queries
 from portal.programmes.queries import mentorings as mentoring_queries
 from portal.programmes.queries import mentors as queries
 from portal.programmes.queries.desk import own_participations
-from portal.programmes.queries.mentor_people import not_told_of_absence
+from portal.programmes.queries.mentor_people import not_told_of_absence, not_told_of_return
 from portal.programmes.service import mentors as service
 from portal.programmes.views.flashes import warn_of_companies_without_reader
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
@@ -158,7 +158,11 @@ def away(mentor: Mentor, form: AwayForm) -> ResponseReturnValue:
         return form.page("programmes/mentors/away.html", mentor=mentor)
     absence, now = form.absence(), request_time()
     first, last = absence.first, absence.last
-    unreached = not_told_of_absence(mentor, first, last, now=now) if first and last else ()
+    unreached = (
+        not_told_of_absence(mentor, first, last, now=now)
+        if first and last
+        else not_told_of_return(mentor, now=now)
+    )
     if service.go_away(mentor, absence, actor=current_actor(), now=now):
         flash(_("Saved. Companies are told.") if first and not unreached else _("Saved."), "good")
         warn_of_companies_without_reader(unreached)

@@ -71,3 +71,12 @@ def test_who_ends_a_mentors_role_reads_who_is_not_told(browser, mentor, team, un
     text = browser.open("GET", browser.response.location).text
     assert "Nobody can be written to at: Brim, Fjord, Vik." in text
     assert "Companies are told" not in text
+
+
+@pytest.mark.parametrize("is_early", [True, False])
+def test_who_enters_a_return_reads_who_is_not_told(browser, mentor, ola, unreached, is_early):
+    mentor.away_from, mentor.away_until = days(-9).date(), days(3 if is_early else -3).date()
+    browser.sign_in(ola)
+    come_back(browser, mentor)
+    text = browser.open("GET", browser.response.location).text
+    assert ("Nobody can be written to at: Brim." in text) is is_early
