@@ -15,6 +15,7 @@ from portal.models import (
     SizeClass,
     TierPrice,
 )
+from portal.platform import language
 
 OVERLAPS = Sentence(
     N_(
@@ -135,4 +136,5 @@ def is_late(promised_at: datetime | None, state: JoiningState, *, now: datetime)
 
 def is_new_price(price: TierPrice, *, today: date) -> bool:
     """Tell whether a price may be a mistake: it had not begun yesterday, or was entered lately."""
-    return price.from_on >= today or price.created_at.date() > today - CORRECTED_WITHIN
+    entered_on = language.day_of(price.created_at, language.zone())
+    return price.from_on >= today or entered_on > today - CORRECTED_WITHIN

@@ -1,6 +1,6 @@
 """Prices by size and day, and what is promised: kept by staff, read by everybody."""
 
-from datetime import date, timedelta
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from sqlalchemy import select
@@ -180,3 +180,12 @@ def test_a_price_to_end_excludes_vat(browser, make, gold, staff):
     price = make.TierPrice(tier=gold)
     browser.sign_in(staff)
     assert "12,000 a year, excluding VAT" in browser.get("members.end_price", id=price.id).main.text
+
+
+@pytest.mark.parametrize(("hour", "status"), [(22, 409), (23, 302)])
+def test_a_price_is_new_by_the_clusters_day(at, browser, make, gold, hour, status):
+    at(datetime(2026, 2, 1, 12, tzinfo=UTC))
+    entered = datetime(2026, 1, 1, hour, 30, tzinfo=UTC)
+    price = make.TierPrice(tier=gold, from_on=date(2026, 1, 1), created_at=entered)
+    browser.sign_in(make.staff("membership"))
+    browser.send("members.take_away_price", id=price.id, expect=status)
