@@ -6,7 +6,7 @@ from decimal import Decimal
 from functools import cache
 
 from babel.core import get_global
-from babel.numbers import get_territory_currencies
+from babel.numbers import get_currency_name, get_territory_currencies
 
 #: The spaces and marks that people and spreadsheets put between figures, and Word’s dashes.
 GAPS = str.maketrans("\u2212\u2013\u2014", "---", " \t\u00a0\u202f\u2009'’")
@@ -43,6 +43,9 @@ FOREIGN_CURRENCIES = {
         "ISK": "islandske kr|icelandic kr",
         "PLN": "z[lł]oty",
         "JPY": r"\byen\b",
+        "HUF": "forint",
+        "CZK": "korun[ay]|tsjekkiske kr|czech crown",
+        "CNY": "yuan|renminbi",
     }.items()
 }
 #: What may be the code of a rarer currency: in capitals, or alone in brackets.
@@ -108,11 +111,24 @@ def _foreign_codes() -> set[str]:
     } - {"NOK", *ORDINARY_WORDS}
 
 
+@cache
+def _full_names() -> dict[str, str]:
+    """Return codes by full name: without their country, “som”, “real” and “won” are mere words."""
+    return {
+        get_currency_name(code, count, locale).casefold(): code
+        for code in _foreign_codes() - FOREIGN_CURRENCIES.keys()
+        for count in (1, 2)
+        for locale in ("en", "nb")
+    }
+
+
 def foreign_currencies(text: str) -> set[str]:
     """Return the currencies other than Norwegian kroner that a text names."""
     codes = {"".join(groups).upper() for groups in POSSIBLE_CODE.findall(text)}
     common = {code for code, name in FOREIGN_CURRENCIES.items() if name.search(text)}
-    return common | (codes & _foreign_codes())
+    lowered = text.casefold()
+    rare = {code for name, code in _full_names().items() if name in lowered}
+    return common | rare | (codes & _foreign_codes())
 
 
 def names_foreign_currency(text: str) -> bool:

@@ -103,6 +103,7 @@ def paste_below(office, session, heading, cells, expect=302, title=""):
         ("Beløp i norske kroner", "50 000;", "NOK"), ("SUM OF ALL AID", "50 000;", "NOK"),
         ("TOP-UP", "50 000;", "NOK"), ("TALL MELDT TIL ESA", "50 000;", "NOK"),
         ("Amount (try to be exact)", "50 000;", "NOK"),
+        ("Beløp som er gitt", "50 000;", "NOK"), ("Real amount won", "50 000;", "NOK"),
     ],
 )  # fmt: skip
 def test_a_sum_has_its_own_currency_or_its_headings(office, session, heading, cells, currency):
@@ -127,6 +128,11 @@ def test_a_sum_has_its_own_currency_or_its_headings(office, session, heading, ce
         ("Amount (TRY)", "50 000;", "its heading says “TRY”"),
         ("Beløp i yen", "50 000;", "its heading says “JPY”"),
         ("Beløp i islandske kroner", "50 000;", "its heading says “ISK”"),
+        ("Beløp i forint", "50 000;", "its heading says “HUF”"),
+        ("Beløp i zloty", "50 000;", "its heading says “PLN”"),
+        ("Amount in Romanian lei", "50 000;", "its heading says “RON”"),
+        ("Beløp (indiske rupier)", "50 000;", "its heading says “INR”"),
+        ("Beløp i tsjekkiske kroner", "50 000;", "CZK"),
         ("Beløp (TSEK)", "50;", "its heading says “SEK”"),
         ("Beløp (NOK/EUR)", "50 000;", "“EUR/NOK” leaves the currency open"),
         ("Beløp (NOK)", "50 000;EUR", "has two currencies"),
