@@ -304,3 +304,21 @@ def test_a_busy_browser_keeps_no_other_session_alive(browser, another_browser, m
         at(NOON + timedelta(hours=hours))
         browser.get("members.account")
     another_browser.get("members.account", expect=401)
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        ("/join/apply?tier=partner", "/join/apply?tier=partner"),
+        ("/members?tag=a&tag=b&q=r%C3%B8d+fisk", "/members?tag=a&tag=b&q=r%C3%B8d+fisk"),
+        ("/events/registrations?for=1&past=1&mark=2", "/events/registrations?past=1"),
+        ("/events/registrations?for=1", "/events/registrations"),
+    ],
+)
+def test_a_switch_of_organisation_keeps_what_else_was_chosen(browser, make, before, after):
+    person = make.colleague(make.Organisation())
+    other = make.Affiliation(person=person).organisation
+    browser.sign_in(person)
+    data = {"csrf_token": browser.token(), "organisation": str(other.id)}
+    browser.open("POST", "/act-for", data=data, headers={"Referer": before}, expect=302)
+    assert browser.response.location == after

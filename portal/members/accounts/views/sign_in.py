@@ -116,5 +116,5 @@ def act_for(form: ActForForm) -> ResponseReturnValue:
         flash(_("You do not belong to this organisation any more."), "error")
         return redirect(url_for("site.desk"))
     sessions.act_for(form.chosen_organisation_id(), actor=current_actor(), now=request_time())
-    page = came_from().partition("?")[0]
+    page = came_from(without={"for", "mark"})  # the former organisation, and the page of its list
     return redirect(display.own_path(page, url_for("site.desk")))
