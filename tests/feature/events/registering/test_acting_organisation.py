@@ -70,3 +70,19 @@ def test_a_company_reads_how_many_more_may_come_before_it_types(
         "5 more people can come from Nordlys AS. At most 6 people from each organisation." in text
     )
     assert "1 more with the ticket “Exhibitor”. At most 2 people from each organisation." in text
+
+
+def test_a_refused_form_opens_anew_for_oneself(browser, event, boss, ticket):
+    event.open_to_all = True
+    browser.fill(
+        "events.register", {"note": "x" * 9000}, expect=422, slug="ibc", **{"for": "myself"}
+    )
+    page = browser.open("GET", browser.response.request.full_path)  # as a change of language does
+    assert "You register yourself, for no organisation." in page.text
+
+
+def test_a_form_with_an_added_row_opens_anew_for_its_organisation(browser, make, boss, ticket):
+    second = make.Affiliation(person=boss, role="representative").organisation
+    page = browser.get("events.register", slug="ibc", **{"for": second.id})
+    page = browser.open("GET", page.select_one("[name=add]")["formaction"])
+    assert f"You register people of {second.display_name}." in page.text
