@@ -277,3 +277,12 @@ def test_a_message_to_more_than_fit_in_one_goes_on_to_the_next(
     written_to = [mail.recipient for mail in mails if mail.recipient in {d.email for d in coming}]
     assert sorted(written_to) == sorted(each.email for each in coming)
     assert all("It is cold." in mail.text and "Abel" not in mail.text for mail in mails)
+
+
+def test_a_narrowed_list_says_whom_its_message_is_for(browser, ticket, team, delegates):
+    def label(**filters):
+        page = browser.get("events.delegates", slug="ibc", **filters)
+        return page.select_one("a[href*='/delegates/message']").text
+
+    assert label(ticket=ticket.id) == "Write to those listed who have a place"
+    assert label(state="waitlisted") == "Write to these"
