@@ -34,7 +34,7 @@ from portal.web.exports import download
 
 #: So many companies are listed on the page; the file has all.
 LISTED = 50
-KINDS = (("csv", N_("Download as CSV")), ("xlsx", N_("Download as Excel")))
+KINDS = (("csv", N_("Download all periods as CSV")), ("xlsx", N_("Download all periods as Excel")))
 #: What the page puts figures and companies into words with.
 WORDING = {
     "company_states": CompanyFate,

@@ -450,3 +450,10 @@ def test_a_company_that_was_not_reached_is_noted_and_leaves_both_sums(
     report_jobs("Bb", 4, 9, fate=CompanyFate.UNREACHABLE)
     later(2026, 12, 1)
     assert change_of(browser, team, cohort) == "1 of 2 companies: 2 → 5 jobs not reached: 1"
+
+
+def test_the_link_says_that_the_file_has_all_periods(browser, report_jobs, team, cohort):
+    report_jobs("Aa", 2, None)
+    browser.sign_in(team)
+    page = browser.get("programmes.cohort_figures", id=cohort.id)
+    assert page.select_one(".exports a").text == "Download all periods as CSV"
