@@ -59,6 +59,16 @@ def test_100_of_124_pass_unless_a_minimum_is_missed(
     browser.fill("assessments.result", late, id=visited.id, expect=409)
 
 
+def test_a_forgotten_minimum_that_a_colleague_ticked_is_shown(browser, office, indicators, visited):
+    late = report(100) | {"edited_version": str(visited.version)}
+    missed = {"missed": [str(indicators[5].id)]}
+    browser.fill("assessments.result", report(100) | missed, id=visited.id)
+    page = browser.send("assessments.result", late, id=visited.id, expect=409)
+    theirs = page.select_one(".theirs")
+    assert "1.6 Question 6" in theirs.text
+    assert theirs.find_parent("details").has_attr("open")
+
+
 def test_a_minimum_that_the_frozen_evidence_misses_is_ticked_beforehand(
     browser, make, office, indicators, visited
 ):
