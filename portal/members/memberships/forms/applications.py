@@ -17,11 +17,11 @@ from portal.members.accounts.forms.fields import line_field, text_field
 from portal.members.memberships.queries import applications as applications_queries
 from portal.members.memberships.queries import prices
 from portal.members.memberships.rules import applications as applications_rules
-from portal.members.memberships.service.applications import Draft
+from portal.members.memberships.service.applications import OTHER_OFFER, Draft
 from portal.models import MembershipApplication, MembershipTier, ResultRow, SizeClass
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.cluster import today
-from portal.platform.language import localized_text
+from portal.platform.language import localized_text, translate_sentence
 from portal.platform.money import amount
 from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.choices import keep_choice
@@ -181,6 +181,12 @@ class SendForm(BlankForm):
         super().read()
         if self.accepted:
             throttling.count_letter_to_staff(current_actor().id)
+
+    def show(self, mark: str) -> None:
+        """Remember the offer on the screen, and say if another one was read."""
+        if self.shown.data and self.shown.data != mark:
+            self.accepts.errors = [translate_sentence(OTHER_OFFER)]
+        self.shown.data = mark
 
 
 class AnswerForm(BlankForm):

@@ -133,7 +133,7 @@ def send_joining(row: MembershipApplication, form: SendForm) -> ResponseReturnVa
 def show_offer(row: MembershipApplication, form: SendForm) -> ResponseReturnValue:
     """Show what is accepted by sending a draft, and let the form remember it."""
     offer = applications_service.offer_to(row, now=request_time())
-    form.shown.data = offer.mark
+    form.show(offer.mark)
     return form.page(
         "members/applications/send.html",
         row=row,

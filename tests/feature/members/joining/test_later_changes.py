@@ -50,6 +50,15 @@ def test_nothing_is_accepted_that_changed_since_it_was_read(
     assert row.state is JoiningState.SUBMITTED
 
 
+def test_a_forgotten_tick_does_not_hide_new_terms(browser, make, firm, founder, tier):
+    row = make.MembershipApplication(organisation=firm, applicant=founder, tier=tier)
+    browser.sign_in(founder)
+    answers = filled_in(browser.get("members.send_joining", id=row.id).select_one("main form"))
+    make.MembershipTerms(resignation="notice", notice_months=12)
+    page = browser.send("members.send_joining", answers, expect=422, id=row.id)
+    assert "changed since you opened this page" in page.text
+
+
 def test_no_notice_and_no_grace_are_said_in_words(browser, make, firm, founder, tier):
     make.MembershipTerms(resignation="notice", notice_months=0, grace_days=0)
     row = make.MembershipApplication(organisation=firm, applicant=founder, tier=tier)
