@@ -34,6 +34,7 @@ def end_cohort(ending: CohortEnding, form: EndCohortForm) -> ResponseReturnValue
         return redirect(url_for(".manage_cohort", id=cohort.id))
     if form.ending.parts.fingerprint != ending.parts.fingerprint:  # somebody was first
         form = EndCohortForm.about(ending)
+    if form.seen.data != ending.parts.fingerprint and not form.seen.errors:
         form.refuse(Mistake("seen", rules.OTHERS))
     form.seen.data = ending.parts.fingerprint
     return ending_page(ending, form)

@@ -166,6 +166,17 @@ def test_who_joins_meanwhile_is_not_passed_over(browser, make, team, cohort, act
     assert late.state is ParticipationState.LEFT_EARLY
 
 
+def test_a_forgotten_reason_does_not_hide_a_new_call(browser, make, team, cohort, active):
+    browser.sign_in(team)
+    ending = {"id": cohort.id, "move": "complete"}
+    seen = browser.get("programmes.end_cohort", **ending).select_one("[name=seen]")["value"]
+    make.Call(cohort=cohort)
+    answers = {"seen": seen} | becomes("leaves", active)
+    page = browser.send("programmes.end_cohort", answers, expect=422, **ending)
+    assert "Look again, then decide." in page.text
+    assert page.select("#reason-error")
+
+
 def test_an_offer_of_a_cohort_that_is_over_is_not_accepted(
     browser, session, make, cohort, call, offer
 ):
