@@ -11,7 +11,9 @@ from wtforms.validators import InputRequired
 
 from portal.models import Standing
 from portal.platform.auth.who import current_actor
+from portal.platform.language import translate_sentence
 from portal.programmes.queries.answers import Questionnaire
+from portal.programmes.service.applications import CHANGED
 from portal.web.forms.fields import MaxLength, Prose
 from portal.web.forms.form import BlankForm, Form
 from portal.web.forms.organisations import OrganisationField
@@ -65,6 +67,12 @@ class SendForm(Form):
     def about(cls, questionnaire: Questionnaire) -> Self:
         """Remember what is on the screen."""
         return cls(data={"seen": questionnaire.fingerprint})
+
+    def show(self, fingerprint: str) -> None:
+        """Remember the answers on the screen, and say if others were read."""
+        if self.seen.data and self.seen.data != fingerprint:
+            self.confirm.errors = [translate_sentence(CHANGED)]
+        self.seen.data = fingerprint
 
 
 class BeginForOthersForm(ForOrganisationForm):

@@ -108,7 +108,7 @@ def send(questionnaire: Questionnaire, form: SendForm) -> ResponseReturnValue:
         return redirect(url_for(".application", id=application.id))
     if request.method == "GET" and rules.not_answerable(application, now=request_time()):
         return redirect(url_for(".application", id=application.id))
-    form.seen.data = questionnaire.fingerprint
+    form.show(questionnaire.fingerprint)
     return form.page(
         "programmes/applications/send.html",
         questionnaire=questionnaire,

@@ -167,6 +167,14 @@ def test_what_changed_since_it_was_read_is_not_sent_unread(
     assert complete.state is ApplicationState.SUBMITTED
 
 
+def test_a_forgotten_tick_does_not_hide_a_changed_answer(browser, session, complete, founder):
+    browser.sign_in(founder)
+    seen = browser.get("programmes.send", id=complete.id).select_one("input[name=seen]")["value"]
+    session.scalar(select(Answer).where(Answer.key == "short")).value = "We make dubbing."
+    page = browser.send("programmes.send", {"seen": seen}, id=complete.id, expect=422)
+    assert "An answer was changed since you opened this page" in page.text
+
+
 def test_a_member_fills_in_and_a_representative_sends(browser, make, complete, company):
     browser.sign_in(make.colleague(company, "member"))
     page = browser.get("programmes.send", id=complete.id)
