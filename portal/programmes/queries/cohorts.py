@@ -241,6 +241,7 @@ def lock_applications_that_waited(participation: Participation) -> Sequence[Appl
         Application.organisation_id == participation.organisation_id,
         Application.state.in_((ApplicationState.ACCEPTED, ApplicationState.PLACED_OTHERWISE)),
         Application.waiting_rank.is_not(None),
+        Application.cleared_at.is_(None),
     )
     in_order = statement.order_by(Application.waiting_rank).with_for_update(of=Application)
     return db.session.scalars(in_order.execution_options(populate_existing=True)).all()

@@ -396,6 +396,8 @@ def reinstate_application(
     now: datetime,
 ) -> None:
     """Let an application go on as it was; who had an offer or waited for one is assessed again."""
+    if application.cleared_at is not None:
+        return  # nothing is left to send or assess
     if live_application(application.call, application.organisation_id):
         return  # two applicants were merged since
     was_promised = event.before in {state.value for state in queries.PROMISED}
