@@ -2,7 +2,7 @@
 
 import pytest
 
-from portal.models import Application, Call, Organisation
+from portal.models import Application, Audience, Call, Organisation
 from tests.feature.members.conftest import FACTS, NUMBER, PASSWORD, path_in
 
 NEW = {
@@ -183,3 +183,13 @@ def test_a_deed_of_a_stranger_is_refused_on_a_page_of_its_own(browser):
 def test_a_script_is_told_that_it_must_sign_in(browser):
     browser.open("GET", "/desk", headers={"Accept": "application/json"}, expect=401)
     assert browser.response.status_code == 401
+
+
+@pytest.mark.parametrize("address", ["/events/ibc", "/news/inside", "/join/apply?tier=gold"])
+def test_whoever_confirms_an_address_on_the_way_comes_back(browser, make, letters, address):
+    make.ticket(make.Event(slug="ibc"), 10)
+    make.story(slug="inside", audience=Audience.MEMBERS)
+    browser.sign_in(make.Person(verified_at=None, email=NEW["email"]))
+    press(browser, browser.open("GET", address).select_one("main a[href*=confirm-address]")["href"])
+    press(browser, path_in(letters(NEW["email"])[0], "/verify/"))
+    assert browser.response.location == address
