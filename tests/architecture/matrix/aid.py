@@ -58,7 +58,7 @@ WAYS = {
     "aid.add_scheme": To(body=SCHEME),
     "aid.edit_scheme": To(values={"id": "{aid_scheme}"}, body=SCHEME | {"edited_version": "1"}),
     "aid.archive_scheme": To(values={"id": "{aid_scheme}"}),
-    "aid.restore_scheme": To(values={"id": "{aid_scheme}"}),
+    "aid.restore_scheme": To(values={"id": "{archived_scheme}"}),
     "aid.account": To(values=OWN),
     "aid.notice": To(values=ENTRY),
     "aid.declare": To(values=OWN, body=EARLIER),

@@ -136,6 +136,7 @@ def make_money(programme: Any, organisation: Any, staff: Any) -> dict[str, Any]:
     return {
         "budget_line": line, "funder_report": report, "making_report": making,
         "aid_scheme": scheme, "aid_entry": aid, "control_link": link,
+        "archived_scheme": factories.AidScheme(key="former", archived_at=days(-1)),
     }  # fmt: skip
 
 
