@@ -427,15 +427,13 @@ def belongs(person: Person, organisation_id: UUID | None, *, now: datetime) -> b
 
 def describe_given_up(seat: BodySeat, *, handed_on: bool = False) -> Sequence[Sentence]:
     """Say which seats somebody leaves for a new one; if `handed_on`, only those in another role."""
-    vacated = predecessors(seat)
+    own = [each for each in predecessors(seat) if each.person_id == seat.person_id]
     given_up = [
         Sentence(GIVEN_UP, {"name": seat.person.name, "role": earlier.role})
-        for earlier in vacated
-        if earlier.person_id == seat.person_id and not (handed_on and is_alike(earlier, seat))
+        for earlier in own
+        if not (handed_on and is_alike(earlier, seat))
     ]
-    changes_role = any(
-        each.person_id == seat.person_id and not is_alike(each, seat) for each in vacated
-    )
+    changes_role = any(not is_alike(each, seat) for each in own)
     return [*given_up, NOT_BACK] if changes_role and seat.ends_at else given_up
 
 
