@@ -145,6 +145,7 @@ def test_no_word_of_somebody_who_was_erased_is_found_anywhere(
     assert found == []
 
 
+@pytest.mark.both_databases
 def test_what_stays_has_no_name_and_leads_to_nobody(
     app, browser, another_browser, session, somebody, two_of_us, lamp
 ):

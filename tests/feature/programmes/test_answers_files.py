@@ -1,12 +1,14 @@
 """Files in answers: known by their content, seen by whoever sees the application."""
 
 from io import BytesIO
+from itertools import product
 
 import pytest
 from PIL import Image
 from sqlalchemy import select
 
-from portal.models import Application, StoredFile
+from portal.models import Application, ConflictState, StoredFile
+from tests.factories.members import LONG_AGO
 from tests.support.browser import filled_in
 from tests.support.drafts import saved_answers
 
@@ -123,6 +125,35 @@ def test_a_file_is_seen_by_whoever_sees_the_application(
             else:
                 another_browser.sign_out()
             another_browser.get("files.show", id=stored, expect=status)
+
+
+@pytest.mark.both_databases
+def test_list_page_and_file_agree_for_every_mix_of_roles(
+    browser, session, make, call, company, draft, founder, subtests
+):
+    make.questions(call, "file")
+    browser.sign_in(founder)
+    send_file(browser, draft, pdf(), "budget.pdf")
+    stored = session.scalar(select(StoredFile.id))
+    offices = ((), ("editor",), ("programmes",), ("administrator",))
+    for office, tie, conflict in product(offices, (None, "now", "ended"), (None, *ConflictState)):
+        person = make.staff(*office)
+        if tie:
+            ends_at = LONG_AGO if tie == "ended" else None
+            make.Affiliation(person=person, organisation=company, ends_at=ends_at)
+        if conflict:
+            at = None if conflict is ConflictState.OPEN else LONG_AGO
+            make.ConflictOfInterest(application=draft, person=person, state=conflict, judged_at=at)
+        runs_calls = "programmes" in office or "administrator" in office
+        sees = tie == "now" or (runs_calls and conflict is not ConflictState.UPHELD)
+        with subtests.test(office=office, tie=tie, conflict=str(conflict)):
+            browser.sign_in(person)
+            lists = [browser.get("programmes.applications")]
+            if runs_calls:
+                lists.append(browser.get("programmes.call_applications", id=call.id, state="draft"))
+            assert any(page.select(f"a[href*='{draft.id}']") for page in lists) is sees
+            browser.get("programmes.application", id=draft.id, expect=200 if sees else 404)
+            browser.get("files.show", id=stored, expect=200 if sees else 404)
 
 
 def send_file(browser, draft, content, name, *, expect=302, **answers):

@@ -74,6 +74,7 @@ def test_the_page_of_a_draft_says_how_far_it_is_and_what_happens_next(browser, d
     assert "Kari Nes" in page.text
 
 
+@pytest.mark.both_databases
 def test_a_complete_draft_is_sent_frozen_and_confirmed_by_mail(
     browser, session, make, complete, founder, company
 ):
@@ -196,6 +197,7 @@ def test_sending_twice_sends_one_receipt(browser, session, complete, founder):
 
 
 @pytest.mark.parametrize(("seconds", "sent"), [(-1, True), (0, False), (1, False)])
+@pytest.mark.both_databases
 def test_the_deadline_is_exclusive_to_the_second(
     browser, at, make, complete, founder, seconds, sent
 ):
@@ -289,6 +291,7 @@ def test_pages_keep_their_budget_however_much_there_is(browser, make, complete, 
     assert len(statements) <= 12, statements
 
 
+@pytest.mark.both_databases
 def test_the_pages_read_in_norwegian(browser, complete, founder):
     browser.language = "nb"
     browser.sign_in(founder)

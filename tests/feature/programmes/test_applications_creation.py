@@ -65,6 +65,7 @@ def test_a_draft_has_the_name_that_its_organisation_has_today(
         assert ("Havbris Audio" in told, "Nordlys Graphics" in told) == (True, False), endpoint
 
 
+@pytest.mark.both_databases
 def test_beginning_twice_leads_to_the_one_draft(browser, session, call, founder):
     browser.sign_in(founder)
     browser.send("programmes.begin", slug=call.slug)

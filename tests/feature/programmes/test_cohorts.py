@@ -156,6 +156,7 @@ def test_staff_may_name_somebody_for_the_company_and_the_timeline_says_so(
     assert "for Nordlys Graphics" in page.select_one(".timeline").text
 
 
+@pytest.mark.both_databases
 def test_a_company_begins_pauses_goes_on_and_graduates(
     browser, session, make, cohort, place, manager
 ):
@@ -176,6 +177,7 @@ def test_a_company_begins_pauses_goes_on_and_graduates(
     ]  # fmt: skip
 
 
+@pytest.mark.both_databases
 def test_nobody_graduates_with_milestones_open(browser, make, place, manager):
     make.Milestone(participation=place, state=MilestoneState.IN_PROGRESS)
     browser.sign_in(manager)

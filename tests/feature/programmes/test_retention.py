@@ -98,6 +98,7 @@ def test_figures_are_asked_for_once_and_taken_back_with_one_button(
     assert actions(session)[-2:] == told
 
 
+@pytest.mark.both_databases
 def test_what_was_written_goes_and_what_is_counted_stays(
     app, browser, session, make, draft, founder, team
 ):

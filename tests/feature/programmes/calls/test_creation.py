@@ -57,6 +57,26 @@ def test_a_programme_a_cohort_an_agreement_and_a_call_are_made(browser, session,
     ]  # fmt: skip
 
 
+@pytest.mark.both_databases
+@pytest.mark.parametrize(
+    ("typed", "moment"),
+    [
+        ("2026-03-29T01:30", "2026-03-29T00:30Z"),
+        ("2026-03-29T03:30", "2026-03-29T01:30Z"),
+        ("2026-10-25T02:30", "2026-10-25T00:30Z"),  # the first of the two
+        ("2026-10-25T03:30", "2026-10-25T02:30Z"),
+    ],
+)
+def test_a_deadline_reads_as_typed_on_the_nights_that_clocks_change(
+    browser, session, team, cohort, typed, moment
+):
+    answers = words(team.id, closes_at=typed, decision_on="2026-11-20")
+    browser.fill("programmes.make_call", answers, id=cohort.id)
+    call = session.scalars(select(Call)).one()
+    assert call.closes_at == datetime.fromisoformat(moment)
+    assert typed[-5:] in browser.get("programmes.call", slug=call.slug).main.text
+
+
 def test_two_of_the_same_name_get_addresses_of_their_own(browser, session, team, cohort):
     for _round in range(2):
         browser.fill("programmes.make_call", words(team.id), id=cohort.id)

@@ -151,6 +151,7 @@ def test_the_decision_being_prepared_is_in_the_list(browser, make, call, team):
     assert "Waiting list, prepared" in page.text
 
 
+@pytest.mark.both_databases
 def test_the_list_can_be_saved_with_every_answer(browser, make, session, call, team):
     criterion = make.Criterion(call_id=call.id, text_en="Registered in the EEA")
     first = sent(make, call, "=Aurora()", days=2, reference="APP-2026-7001")

@@ -110,6 +110,7 @@ def test_what_was_decided_by_mistake_is_assessed_once_more(
     assert "Too early." not in page
 
 
+@pytest.mark.both_databases
 def test_publishing_twice_is_refused_and_sends_one_letter(
     browser, session, make, in_review, team, colleague
 ):
@@ -121,6 +122,7 @@ def test_publishing_twice_is_refused_and_sends_one_letter(
     assert session.scalar(select(Cohort.held)) == 1
 
 
+@pytest.mark.both_databases
 def test_what_only_one_has_seen_is_not_published(browser, session, make, in_review, team):
     decision = decided(make, in_review, team)
     browser.sign_in(team)

@@ -303,6 +303,7 @@ def test_the_file_names_its_columns_in_norwegian_and_says_the_unit(
     assert (headings[2], headings[7]) == ("Deltakelse", "Omsetning (kr)")
 
 
+@pytest.mark.both_databases
 def test_a_company_sees_its_curve_and_where_five_others_are(
     browser, report_jobs, company, founder, cohort
 ):

@@ -120,6 +120,7 @@ def test_a_time_that_a_merge_cancels_leaves_the_calendar(
     assert [method for method, _ in entries(session, founder)] == ["REQUEST", "CANCEL"]
 
 
+@pytest.mark.both_databases
 def test_another_mentor_plans_nothing_at_the_same_time(browser, make, mentoring, planned):
     other = make.Mentoring(participation=mentoring.participation)
     browser.sign_in(other.mentor.person)

@@ -33,6 +33,7 @@ def test_the_portal_knows_whom_a_reviewer_was_a_mentor_of(
     assert (tie.person_id, tie.kind) == (reviewer.person_id, ConflictKind.BUSINESS)
 
 
+@pytest.mark.both_databases
 def test_a_mentor_is_never_asked_whether_they_still_need_their_account(app, make, session, ola):
     ola.created_at = ola.last_signed_in_at = days(-900)
     other = make.Person(created_at=days(-900), last_signed_in_at=days(-900))

@@ -71,6 +71,7 @@ def places(browser, review):
     yield browser.address("programmes.call", slug=review.stage.call.slug)
 
 
+@pytest.mark.both_databases
 def test_nothing_tells_a_blind_reviewer_who_applied(browser, session, make, reviewer):
     review = session.scalars(select(Review)).one()
     browser.sign_in(reviewer.person)
@@ -93,6 +94,7 @@ def test_nor_one_who_was_given_nothing(browser, another_browser, session, make, 
         assert [word for word in PLANTED if word.lower() in text.lower()] == [], address
 
 
+@pytest.mark.both_databases
 def test_nor_a_letter(browser, session, make, team, reviewer):
     browser.sign_in(team)
     second = make.Person(name="Bo", email="bo@example.org")

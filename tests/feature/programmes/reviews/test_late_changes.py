@@ -73,6 +73,7 @@ def test_a_tie_that_is_named_after_another_was_cleared_is_judged_once_more(
         assert (conflict.state, conflict.note) == (state, "Met once")
 
 
+@pytest.mark.both_databases
 def test_nobody_may_read_for_their_own_company(browser, session, make, team, read, case):
     boss = make.colleague(case.application.organisation, name="Kari Nes")
     reviewer = make.Reviewer(stage=read.stage, person=boss)

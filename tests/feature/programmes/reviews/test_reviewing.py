@@ -165,6 +165,7 @@ def test_who_applied_meanwhile_does_not_open_an_application_of_a_competitor(
         browser.get("programmes.review", id=task.id, expect=302)
 
 
+@pytest.mark.both_databases
 def test_an_upheld_conflict_takes_the_application_away_and_a_cleared_one_gives_it_back(
     browser, another_browser, session, team, reader, task
 ):
@@ -222,6 +223,7 @@ def test_the_desk_leads_to_reviews_while_they_can_be_changed(browser, session, r
     assert not browser.get("site.desk").select_one("main a[href='/programmes/reviews']")
 
 
+@pytest.mark.both_databases
 def test_an_applicant_reads_what_is_shared_once_a_decision_is_published(
     browser, another_browser, make, session, team, colleague, reader, task
 ):

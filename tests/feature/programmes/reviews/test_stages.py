@@ -121,6 +121,7 @@ def test_the_main_action_is_what_is_missing(browser, session, signed_in, read):
         assert page.select_one("main .btn-primary").text == action
 
 
+@pytest.mark.both_databases
 def test_a_review_that_does_not_count_leaves_the_score_and_comes_back_into_it(session, read):
     reviews = read("Alfa", 75.0, 50.0, None)
     result = session.scalars(select(StageResult)).one()
