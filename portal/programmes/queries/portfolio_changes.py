@@ -65,7 +65,7 @@ from portal.programmes.queries.portfolio_scope import (
 from portal.programmes.rules.portfolio import FigureAnswer, StartAndNow
 from portal.programmes.rules.register_figures import TURNOVER, accounts_year
 
-First, Last, Start, Told = (aliased(FigureRequest) for _ in range(4))
+First, Last, Start, Answered = (aliased(FigureRequest) for _ in range(4))
 EarlierPlace = aliased(Participation)
 #: Where two cohorts ask about one day, a company often answers only one of them.
 ANSWERED_FIRST = FigureRequest.answered_at.is_(None)
@@ -126,17 +126,17 @@ def came_to_nothing(scope: Scope, *, until: date) -> ColumnElement[bool]:
     It has no answer after its start, or an earlier place has the enclosing figure of those months.
     """
     has_later_answer = exists().where(
-        Told.participation_id == Participation.id,
-        Told.moment != FigureMoment.START,
-        Told.answered_at.is_not(None),
+        Answered.participation_id == Participation.id,
+        Answered.moment != FigureMoment.START,
+        Answered.answered_at.is_not(None),
     )
     overtaken = exists().where(
-        Told.participation_id == EarlierPlace.id,
+        Answered.participation_id == EarlierPlace.id,
         EarlierPlace.id.in_(select_participations(scope).correlate(None)),
         EarlierPlace.organisation_id == Participation.organisation_id,
         EarlierPlace.joined_on < Participation.joined_on,
-        valid_hundredths(Told).is_not(None),
-        Told.as_of.between(Participation.left_on, until),
+        valid_hundredths(Answered).is_not(None),
+        Answered.as_of.between(Participation.left_on, until),
     )
     is_cancelled = Participation.cohort.has(Cohort.state == CohortState.CANCELLED)
     return and_(is_cancelled, ~has_later_answer | overtaken)

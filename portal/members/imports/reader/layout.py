@@ -61,18 +61,18 @@ def find_header(rows: Rows) -> int:
     """Return the number of the row that holds the headings; 0 where the list has none.
 
     It is the one with the most headings that we know; without any, the first that is as wide as
-    the list is at its start. A row that tells of somebody is none, even with “Member” in it.
+    the list is at its start. A row of data is none, even with “Member” in it.
     """
     first = rows[:LOOKED_AT]
-    scores = [0 if tells_of_somebody(cells) else count_known(cells) for _number, cells in first]
+    scores = [0 if is_data_row(cells) else count_known(cells) for _number, cells in first]
     if max(scores) > 0:
         return first[scores.index(max(scores))][0]
     widths = [sum(1 for cell in cells if cell) for _number, cells in first]
     header, cells = first[widths.index(max(widths))]
-    return 0 if tells_of_somebody(cells) else header
+    return 0 if is_data_row(cells) else header
 
 
-def tells_of_somebody(cells: Sequence[str]) -> bool:
+def is_data_row(cells: Sequence[str]) -> bool:
     """Tell whether a row holds an e-mail address or an organisation number."""
     return any(what.fullmatch(cell) for what in CONTENT.values() for cell in cells)
 
