@@ -239,9 +239,9 @@ MENTOR_SESSION: Workflow[MentorSession, Actor] = Workflow(
          target=H.HELD, may=policy.meets, unless=session_rules.not_reported),
     Move(name="miss", label=N_("It did not take place"), sources=(H.BOOKED, H.HELD, H.MISSED),
          target=H.MISSED, may=policy.meets, unless=session_rules.not_reported),
-    Move(name="count", label=N_("It took place"), sources=(H.HELD, H.MISSED), target=H.HELD,
-         may=policy.resolves_dispute, unless=session_rules.not_reported_by_both),
-    Move(name="discount", label=N_("It did not take place"), sources=(H.HELD, H.MISSED),
+    Move(name="count", label=N_("It took place"), sources=(H.BOOKED, H.HELD, H.MISSED),
+         target=H.HELD, may=policy.resolves_dispute, unless=session_rules.not_reported_by_both),
+    Move(name="discount", label=N_("It did not take place"), sources=(H.BOOKED, H.HELD, H.MISSED),
          target=H.MISSED, may=policy.resolves_dispute, unless=session_rules.not_reported_by_both),
 )  # fmt: skip
 

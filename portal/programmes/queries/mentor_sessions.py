@@ -204,8 +204,8 @@ def free_and_unconfirmed(
     unconfirmed = or_(
         MentorSession.mentor_confirmed_at.is_(None), MentorSession.company_confirmed_at.is_(None)
     )
-    counts = MentorSession.state == SessionState.HELD  # for the funder, however old it is
-    over = (MentorSession.starts_at <= now) & (is_recent(now=now) | counts) & unconfirmed
+    may_count = MentorSession.state != SessionState.MISSED  # for the funder, however old it is
+    over = (MentorSession.starts_at <= now) & (is_recent(now=now) | may_count) & unconfirmed
     statement = select(MentorSession).where(
         MentorSession.mentor_id == mentor.id,
         or_(

@@ -7,13 +7,13 @@ from datetime import UTC, date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from portal.core.wording import N_, Sentence
-from portal.models import MentorSession, SessionWord
+from portal.models import MentorSession, SessionState, SessionWord
 
 #: So many office hours are opened at once, and so far ahead.
 MOST_AT_ONCE = 200
 AHEAD = timedelta(days=366)
 WEEK = timedelta(days=7)
-#: After this, staff do without the answer of one side: it may be gone.
+#: After this, staff do without the answer of one side or both: they may be gone.
 TIME_TO_ANSWER = timedelta(days=60)
 
 BEGUN = Sentence(N_("This session has already started. Say how it went instead."))
@@ -85,8 +85,13 @@ def not_reported(session: MentorSession, *, now: datetime) -> Sentence | None:
 def not_reported_by_both(session: MentorSession, *, now: datetime) -> Sentence | None:
     """Refuse to say what counts of a session while a side has not reported, and has time to."""
     said = (session.mentor_said, session.company_said)
-    is_late = session.starts_at + TIME_TO_ANSWER <= now
-    return None if all(said) or (is_late and any(said)) else NOT_BOTH
+    if session.state is SessionState.BOOKED:
+        # Staff may write a time down afterwards, and must not count it before anybody could answer.
+        is_late = max(session.starts_at, session.created_at) + TIME_TO_ANSWER <= now
+    else:
+        has_outcome = any(said) or is_confirmed(session)
+        is_late = has_outcome and session.starts_at + TIME_TO_ANSWER <= now
+    return None if all(said) or is_late else NOT_BOTH
 
 
 def effective_outcome(

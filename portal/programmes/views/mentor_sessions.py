@@ -213,7 +213,7 @@ def confirm(subject: queries.SessionOutcome) -> ResponseReturnValue:
 @bp.route("/sessions/<uuid:id>/settle", methods=["GET", "POST"])
 @allows(policy.resolves_dispute, on=queries.session, form=DisputeForm)
 def settle(session: MentorSession, form: DisputeForm) -> ResponseReturnValue:
-    """Say what counts where both sides say different things, or both are wrong."""
+    """Say what counts where the sides differ, stay silent, or are both wrong."""
     if not form.accepted:
         closed = not_reported_by_both(session, now=request_time())
         return form.page("programmes/mentors/settle.html", session=session, closed=closed)

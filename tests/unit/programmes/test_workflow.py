@@ -276,6 +276,8 @@ LIVES = {
             ("booked", "miss"): ("member", "missed"),
             ("held", "miss"): ("member", "missed"),
             ("missed", "miss"): ("member", "missed"),
+            ("booked", "count"): ("team", "held"),
+            ("booked", "discount"): ("team", "missed"),
             ("held", "count"): ("team", "held"),
             ("missed", "count"): ("team", "held"),
             ("held", "discount"): ("team", "missed"),

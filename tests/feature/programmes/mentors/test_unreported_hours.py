@@ -1,0 +1,56 @@
+"""Hours of which neither the mentor nor the company ever says anything."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import AuditEvent, SessionState
+from tests.factories import days
+from tests.feature.programmes.report_data import made
+from tests.feature.programmes.test_funder_reports import numbers
+
+HELD = {"counts": "held", "reason": "We phoned."}
+
+
+@pytest.fixture
+def hour(make, browser, team, mentor, place):
+    browser.sign_in(team)
+    times = {"starts_at": days(-61), "created_at": days(-70)}
+    return make.MentorSession(
+        mentor=mentor, participation=place, state=SessionState.BOOKED, **times
+    )
+
+
+def test_staff_count_it_in_their_own_name(app, browser, session, team, cohort, hour):
+    assert "Say what counts" in browser.get("mentors.session", id=hour.id).main.text
+    browser.fill("mentors.settle", HELD, id=hour.id)
+    page = browser.get("mentors.session", id=hour.id).main.text
+    assert page.count("No answer") == 2
+    assert "both sides" not in page
+    assert hour.state is SessionState.HELD
+    event = session.scalars(select(AuditEvent).filter_by(action="mentor_session.settled")).one()
+    assert event.actor_id == team.id
+    period = {"from_on": str(days(-70).date()), "to_on": str(days(0).date())}
+    found = numbers(made(app, browser, session, cohort.programme, **period))
+    assert (found["hours.confirmed"], found["hours.by_one"]) == (0, 100)
+
+
+def test_it_is_listed_until_settled_and_can_be_corrected(browser, mentor, hour):
+    assert browser.get("mentors.mentor", id=mentor.id).select("#unsettled")
+    browser.fill("mentors.settle", HELD | {"counts": "company"}, id=hour.id)
+    assert not browser.get("mentors.mentor", id=mentor.id).select("#unsettled")
+    assert hour.state is SessionState.MISSED
+    browser.fill("mentors.settle", HELD, id=hour.id)
+    assert hour.state is SessionState.HELD
+
+
+@pytest.mark.parametrize("recent", ["starts_at", "created_at"])
+def test_both_sides_have_their_time_first(browser, hour, recent):
+    setattr(hour, recent, days(-59))
+    assert "Say what counts" not in browser.get("mentors.session", id=hour.id).main.text
+    assert not browser.get("mentors.settle", id=hour.id).select("[name=counts]")
+
+
+@pytest.mark.parametrize("state", [SessionState.FREE, SessionState.CANCELLED])
+def test_a_time_that_nobody_booked_is_not_settled(browser, hour, state):
+    hour.state, hour.participation = state, None
+    assert not browser.get("mentors.settle", id=hour.id).select("[name=counts]")
