@@ -22,6 +22,7 @@ from portal.models import (
     BallotState,
 )
 from portal.platform import audit
+from portal.platform.approvals import still_counts
 from portal.platform.paging import PageOfRows
 
 
@@ -34,6 +35,7 @@ class BallotPage:
     `without_voters` tells those who prepare it that no member could vote.
     `voted_as` says under which name their organisations without a vote cast it before a merge.
     `obstacle` is why it cannot be announced. `stands` says that they run it and are a candidate.
+    `waits_for_second` says that one person has certified it, who still may.
     """
 
     phase: BallotState
@@ -54,6 +56,7 @@ class BallotPage:
     without_voters: bool
     voted_as: Mapping[str, str]
     obstacle: Sentence | None
+    waits_for_second: bool
 
 
 def ballot_page(
@@ -67,6 +70,7 @@ def ballot_page(
     turnout = electorate.turnout(ballot)
     is_counted = rules.is_counted(ballot, now=now)
     certifies = phase is BallotState.CLOSED and policy.certifies(actor, ballot)
+    first_id = ballot.first_certified_by_id if phase is BallotState.CLOSED else None
     without_vote = set(actor.organisation_ids) - {right.organisation_id for right in rights}
     lacks_vote = phase is BallotState.OPEN and without_vote and not runs
     moves = {move.name for move in BALLOT.open_to(ballot, actor=actor)} - {"certify"}
@@ -91,4 +95,5 @@ def ballot_page(
         without_voters=runs and phase in electorate.BEFORE and not electorate.has_voters(ballot),
         voted_as=electorate.find_merged_voters(ballot, without_vote) if lacks_vote else {},
         obstacle=rules.cannot_schedule(ballot, now=now) if "schedule" in moves else None,
+        waits_for_second=still_counts(first_id, policy.certifies, ballot, now=now),
     )

@@ -105,3 +105,18 @@ def test_too_many_voters_are_named_on_the_page_alone(
     assert "They stand on the page of the protocol." in voters["numbers"][0]["name"]
     browser.get("governance.protocol_document", id=ballot.id)
     assert "Strime" in browser.get("governance.protocol", id=ballot.id).main.text
+
+
+def test_the_page_names_no_first_certifier_who_counts_no_more(browser, make):
+    make.voting_member()
+    ballot, first = make.ballot(), make.staff("membership", name="Ada")
+    ballot.closes_at = days(-0.01)
+    browser.sign_in(first)
+    browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
+    browser.sign_in(make.staff("administrator", name="Bo"))
+    browser.press("members.staff_person", "Block", id=first.id)
+    assert "Ada has certified" not in browser.get("governance.ballot", id=ballot.id).main.text
+    browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
+    page = browser.get("governance.ballot", id=ballot.id)
+    assert "Ada may not decide about this any more" in page.text
+    assert "Bo has certified" in page.main.text
