@@ -264,7 +264,7 @@ LINES = {
     ),
     proposed_exclusions.EXCLUDE: line_for(
         N_("Shall %(name)s be excluded?"),
-        N_("A colleague proposed it. A second person decides."),
+        N_("A proposal waits for a decision."),
         "members.exclusion",
     ),
     import_queries.CONFIRM_LIST: line_for(

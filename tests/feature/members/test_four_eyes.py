@@ -326,3 +326,14 @@ def test_the_first_writes_a_list_that_takes_two_no_more(
     work()
     assert str(newest(session).state) == "done"
     assert session.scalar(select(Membership.number)) == 1
+
+
+def test_an_exclusion_comes_to_its_proposers_desk_once_one_decides(browser, make):
+    member, link = make.MembershipPeriod().membership, "a[href^='/admin/exclusions/']"
+    browser.sign_in(make.staff("administrator"))
+    browser.fill("members.exclude", {"reason": "So."}, slug=member.organisation.slug)
+    assert not browser.get("site.desk").select(link)
+    browser.send("members.decided_by_two", {"exclusions": ""})
+    desk = browser.get("site.desk")
+    assert desk.select(link)
+    assert "A colleague proposed" not in desk.text

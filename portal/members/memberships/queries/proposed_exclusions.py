@@ -1,20 +1,28 @@
-"""Exclusions on the desk of staff: those that a second person decides."""
+"""Exclusions on the desk of staff: those that wait for a decision."""
 
 from uuid import UUID
 
-from sqlalchemy import literal, select
+from sqlalchemy import exists, literal, or_, select
 
 from portal.members.desk_query import TaskQuery
-from portal.models import Affiliation, Exclusion, ExclusionState, Membership, Organisation
+from portal.models import (
+    Affiliation,
+    Exclusion,
+    ExclusionState,
+    Membership,
+    MembershipTerms,
+    Organisation,
+)
 
 EXCLUDE = "exclude"
 
 
 def select_to_decide(person_id: UUID) -> TaskQuery:
-    """Select the exclusions that somebody else proposed, the oldest first; not of one's own."""
+    """Select the exclusions that somebody may decide, the oldest first; not of one's own."""
     own = select(Affiliation.organisation_id).where(
         Affiliation.person_id == person_id, Affiliation.ends_at.is_(None)
     )
+    one_decides = exists().where(MembershipTerms.two_exclude.is_(False))
     return (
         select(
             literal(EXCLUDE).label("kind"),
@@ -27,7 +35,7 @@ def select_to_decide(person_id: UUID) -> TaskQuery:
         .join(Organisation, Organisation.id == Membership.organisation_id)
         .where(
             Exclusion.state == ExclusionState.PROPOSED,
-            Exclusion.proposed_by_id != person_id,
+            or_(Exclusion.proposed_by_id != person_id, one_decides),
             Membership.organisation_id.not_in(own),
         )
         .order_by(Exclusion.created_at)
