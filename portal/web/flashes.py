@@ -1,4 +1,4 @@
-"""Messages after a deed: whether its letter had a reader, and its organisation is confirmed."""
+"""Messages after a deed that several rooms share."""
 
 from collections.abc import Sequence
 from uuid import UUID
@@ -53,3 +53,13 @@ def warn_if_unconfirmed(organisation: Organisation | None) -> None:
             name=organisation.display_name,
         )
         flash(text, "warning")
+
+
+def former_first_message(name: str) -> str:
+    """Say that an approval replaces that of somebody who may not give it any more."""
+    message = _(
+        "%(name)s may not decide about this any more, so what they said does not count. Your word"
+        " is kept as the first; somebody else has to agree too.",
+        name=name,
+    )
+    return str(message)

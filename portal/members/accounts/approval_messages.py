@@ -3,18 +3,14 @@
 from flask_babel import gettext as _
 
 from portal.models import Person
+from portal.web.flashes import former_first_message
 
 
 def first_approval_message(before: Person | None) -> str:
     """Say that an approval is saved as the first, and whose it replaces, if anybody’s."""
     if before is None:
         return str(_("Your word is kept. Somebody else has to agree too."))
-    message = _(
-        "%(name)s may not decide about this any more, so what they said does not count. Your word"
-        " is kept as the first; somebody else has to agree too.",
-        name=before.name,
-    )
-    return str(message)
+    return former_first_message(before.name)
 
 
 def recheck_message(before: Person | None) -> str:

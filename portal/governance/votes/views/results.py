@@ -15,6 +15,7 @@ from portal.governance.votes.service import results as service
 from portal.models import Ballot
 from portal.platform import language
 from portal.web.access import allows, current_actor, request_time
+from portal.web.flashes import former_first_message
 
 
 @bp.get("/votes/<uuid:id>/protocol")
@@ -102,10 +103,7 @@ def describe_certification(certified: service.Certification) -> None:
     elif certified.by_two:
         flash(_("The protocol is certified, and the result is part of the record."))
     elif certified.former_first:
-        text = _("%(name)s may not decide about this any more, so what they said does not count."
-                 " Your word is kept as the first; somebody else has to agree too.",
-                 name=certified.former_first)  # fmt: skip
-        flash(text, "wait")
+        flash(former_first_message(certified.former_first), "wait")
     else:
         flash(_("You certified the protocol. A second person does so too."))
     if certified.inactive:
