@@ -274,3 +274,10 @@ def test_the_mean_of_satisfaction_stands_in_its_formula(app, session, office, ma
     work_out(app, session)
     page = office.get("label.indicator", id=indicator_of(session, "5.3").id)
     assert "4.5" in page.select_one("[aria-labelledby=value]").text
+
+
+@pytest.mark.parametrize("day", ["2026-02-30", "2030-01-01"])
+def test_an_indicator_says_when_it_shows_today_instead(session, office, day):
+    id = indicator_of(session, "1.2").id
+    assert "This is today." in office.get("label.indicator", id=id, day=day).text
+    assert "This is today." not in office.get("label.indicator", id=id, day="2026-05-11").text
