@@ -177,3 +177,11 @@ def test_what_was_approved_is_named_where_other_things_are_told(
     another_browser.send("events.approve", id=place.id)
     browser.language = spoken
     assert line in timeline_rows(browser.get("members.organisation", slug="own"))
+
+
+def test_the_pager_keeps_the_rest_of_the_address(browser, session, own):
+    add_history(session, own, 1, 120)
+    page = follow(browser, browser.get("members.organisation", slug="own", q="a&b"), "Earlier")
+    later, earlier = (a["href"] for a in page.select("nav.pager a"))
+    for link in (later, earlier):
+        assert re.fullmatch(r"\?mark=[^&]+&q=a%26b#timeline", link)
