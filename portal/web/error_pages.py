@@ -149,6 +149,7 @@ def explain(reason: Sentence, status: int) -> ResponseReturnValue:
             bare=False,
             written=written,
             onward=came_from() if status == 401 else None,
+            wanted=wanted_address(),
         )
     except outages.UNAVAILABLE:
         page = plainly(reason, status, written)
@@ -241,11 +242,15 @@ def lead_to_sign_in() -> Response:
 
     Whoever has shown the password already goes on where the second factor is asked.
     """
-    query = quote(request.query_string, safe=AS_SENT)
-    wanted = f"{quote(request.path)}?{query}" if query else quote(request.path)
     half = half_session(now=request_time())
     page = "members.second_step" if half else "members.sign_in"
-    return make_response(redirect(url_for(page, next=wanted)))
+    return make_response(redirect(url_for(page, next=wanted_address())))
+
+
+def wanted_address() -> str:
+    """Return the path that was asked for, with its query."""
+    query = quote(request.query_string, safe=AS_SENT)
+    return f"{quote(request.path)}?{query}" if query else quote(request.path)
 
 
 def lead_to_factors(error: SecondFactorRequired) -> ResponseReturnValue:

@@ -193,3 +193,9 @@ def test_whoever_confirms_an_address_on_the_way_comes_back(browser, make, letter
     press(browser, browser.open("GET", address).select_one("main a[href*=confirm-address]")["href"])
     press(browser, path_in(letters(NEW["email"])[0], "/verify/"))
     assert browser.response.location == address
+
+
+def test_signing_in_from_a_missing_page_keeps_the_query(browser):
+    page = browser.open("GET", "/news/never-was?a=1&b=x%26y", expect=404)
+    link = page.main.find("a", string="Sign in")["href"]
+    assert link == browser.address("members.sign_in", next="/news/never-was?a=1&b=x%26y")
