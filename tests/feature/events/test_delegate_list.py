@@ -286,3 +286,22 @@ def test_a_narrowed_list_says_whom_its_message_is_for(browser, ticket, team, del
 
     assert label(ticket=ticket.id) == "Write to those listed who have a place"
     assert label(state="waitlisted") == "Write to these"
+
+
+@pytest.mark.parametrize("choice", [{"language": "nb"}, {"theme": "dark"}])
+def test_a_change_of_language_or_theme_stays_with_the_next_readers(
+    browser, make, ticket, team, monkeypatch, choice
+):
+    monkeypatch.setattr(queries, "MOST_CHOSEN", 2)
+    roomy = make.ticket(ticket.event, 9)
+    *_first, last = (make.delegate(roomy, name=name) for name in ("Ada", "Bo", "Eva"))
+    typed = {"subject": "Coats", "text": "It is cold."}
+    page = browser.fill("events.message_delegates", typed, expect=200, slug="ibc")
+    [name] = choice
+    form = page.select_one(f"form[action='/{name}']")
+    headers = {"Referer": browser.response.request.url}
+    data = data_to_submit(form) | choice
+    browser.open("POST", form["action"], data=data, headers=headers, expect=302)
+    browser.language = choice.get("language", "en")
+    page = browser.open("GET", browser.response.location)
+    assert [box["value"] for box in page.select("[name=ids][checked]")] == [str(last.id)]
