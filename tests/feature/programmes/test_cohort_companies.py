@@ -453,3 +453,4 @@ def test_only_companies_that_take_part_can_be_ticked(browser, team, cohort, join
     page = browser.get("programmes.cohort", id=cohort.id, state="left_early")
     assert names(page) == ["Gone"]
     assert "who are ticked" not in page.text
+    assert not page.select("td.tick")
