@@ -25,6 +25,8 @@ class SeenForm(BlankForm):
     """Carries the id of the last message that was on the screen."""
 
     seen = HiddenField()
+    #: Whether `seen` stays as it was sent, so that the next try is still told of a newer message.
+    keeps_seen = False
 
     @classmethod
     def after(cls, conversation: Conversation, **defaults: object) -> Self:
@@ -46,8 +48,9 @@ class MessageForm(SeenForm):
     is_final = BooleanField(_("My message needs no answer"))
 
     def read(self) -> None:
-        """Apply the rate limit."""
+        """Keep `seen` for a text that is not fit to send; else apply the rate limit."""
         super().read()
+        self.keeps_seen = not self.accepted
         if self.accepted:
             throttle.hit(MOST, "application-message", str(current_actor().id))
 

@@ -89,7 +89,8 @@ def conversation_page(application: Application, form: SeenForm) -> ResponseRetur
     """Show all messages, a page at a time, with what was typed in its box."""
     context = conversation_context(application, request.args.get("mark"), size=SIZE)
     if request.method == "POST":
-        form.seen.data = context["conversation"].last_id
+        if not form.keeps_seen:
+            form.seen.data = context["conversation"].last_id
         context["note_form" if isinstance(form, NoteForm) else "message_form"] = form
     return form.page("programmes/messages/messages.html", application=application, **context)
 

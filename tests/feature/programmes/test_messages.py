@@ -283,3 +283,17 @@ def test_a_question_waits_behind_ten_notes(browser, application, team, founder):
     browser.press("programmes.assess", "Needs no answer", id=application.id)
     assert "Answer Nordlys Graphics" not in lines(browser)
     assert "Needs no answer" not in browser.get("programmes.assess", id=application.id).text
+
+
+@pytest.mark.parametrize("slip", ["", "x" * 20_000], ids=["empty", "long"])
+def test_a_slip_does_not_hide_that_somebody_wrote_meanwhile(
+    browser, application, team, founder, slip
+):
+    browser.sign_in(team)
+    page = browser.get("programmes.messages", id=application.id)
+    browser.sign_in(founder)
+    browser.send("programmes.messages", {"text": "Hello?"}, id=application.id)
+    browser.sign_in(team)
+    for text, status in ((slip, 422), ("Fine.", 422), ("Fine.", 302)):
+        answers = {"text": text, "seen": page.select_one(f"{BOX} [name=seen]")["value"]}
+        page = browser.send("programmes.messages", answers, id=application.id, expect=status)
