@@ -23,6 +23,7 @@ from portal.models import (
     Cohort,
     CohortState,
     FigureRequest,
+    FigureRequestState,
     Milestone,
     Participation,
     ParticipationState,
@@ -380,6 +381,8 @@ def reinstate_figures(
     now: datetime,
 ) -> None:
     """Let a company be asked again for figures that were given up, with time if it ran out."""
+    if event.before == FigureRequestState.RETURNED.value and request.answered_at is None:
+        return  # it was asked anew since, and given up once more
     step = FIGURES.undo("waive", request, event.before or "", actor=actor)
     if today(now=event.at) <= request.due_on < today(now=now):
         figure_requests.extend_deadline(request, today(now=now) + 2 * SILENT_AFTER)

@@ -284,3 +284,18 @@ def test_a_start_stays_asked_where_the_new_day_is_long_ago(
     browser.sign_in(team)
     browser.fill("programmes.edit_cohort", {"starts_on": "2026-03-09"}, id=cohort.id)
     assert figure_request.state is S.OPEN
+
+
+def test_figures_that_were_asked_anew_and_waived_stay_waived(
+    browser, figure_request, team, later, report_jobs, complete, reopen
+):
+    report_jobs("2")
+    browser.sign_in(team)
+    browser.fill("programmes.ask_back", {"question": "Sure?"}, id=figure_request.id)
+    complete("excused")
+    later(2026, 4, 10)
+    browser.sign_in(team)
+    browser.press("programmes.figure_request", "Ask again", id=figure_request.id)
+    browser.fill("programmes.waive_figures", {"reason": "No answer."}, id=figure_request.id)
+    reopen()
+    assert figure_request.state is S.WAIVED
