@@ -62,7 +62,12 @@ def plan_row(
     """
     numbered = [(each, own) for own in sets for each in own if each.code == row.code]
     renumbered = [each for own in sets for each in namesakes(row.name, row.group, own)]
-    free = [(each, own) for each, own in numbered if not names_of(each) & other_names]
+    free = [
+        (each, own)
+        for each, own in numbered
+        if not names_of(each) & other_names
+        and not is_other_namesake(each, row.name, row.group, own)
+    ]
     alike = [each for each, own in free if is_alike(row.name, each, own)] or renumbered
     for before in alike:
         if row.unit in (None, before.unit):
@@ -92,7 +97,13 @@ def had_maximum(before: Indicator, earlier: Sequence[Indicator]) -> bool:
 def successors(earlier: IndicatorSet, later: IndicatorSet) -> Mapping[UUID, Indicator]:
     """Return what each indicator of a set is in a later one, by its id, if it is there."""
     by_code = {each.code: each for each in earlier.indicators}
-    pairs = [(by_code[each.code], each) for each in later.indicators if each.code in by_code]
+    pairs = [
+        (old, each)
+        for each in later.indicators
+        if (old := by_code.get(each.code))
+        and not is_other_namesake(old, each.name_en, each.group_en, earlier.indicators)
+        and not is_other_namesake(old, each.name_nb, each.group_nb, earlier.indicators)
+    ]
     same = {before.id: each for before, each in pairs if names_of(before) & names_of(each)}
     others = [each for each in later.indicators if each not in same.values()]
     renumbered = {
@@ -131,6 +142,11 @@ def namesakes(name: str, group: str, own: Sequence[Indicator]) -> Sequence[Indic
     named = [each for each in own if name.casefold() in names_of(each)]
     in_group = [each for each in named if group and group in (each.group_en, each.group_nb)]
     return in_group or named
+
+
+def is_other_namesake(before: Indicator, name: str, group: str, own: Sequence[Indicator]) -> bool:
+    """Tell whether an indicator has a name, but the group points to another of its set."""
+    return name.casefold() in names_of(before) and before not in namesakes(name, group, own)
 
 
 def names_of(indicator: Indicator) -> set[str]:
