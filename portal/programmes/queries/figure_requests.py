@@ -348,7 +348,7 @@ def applications_to_ask(*, now: datetime) -> Sequence[UUID]:
         select(Participation.id)
         .join(Participation.cohort)
         .where(Participation.organisation_id == Application.organisation_id)
-        .where(Cohort.programme_id == Call.programme_id)
+        .where(Cohort.programme_id == Call.programme_id, ~never_began())
     )
     later, its_call = aliased(Application), aliased(Call)
     again = (

@@ -26,6 +26,24 @@ def test_an_applicant_who_has_taken_part_in_the_programme_since_is_no_comparison
     assert len(asked) == (0 if got_in else 1)
 
 
+@pytest.mark.parametrize("state", ["onboarding", "active"])
+def test_a_place_that_never_began_does_not_end_the_comparison(
+    browser, session, make, run_jobs, cohort, company, founder, state
+):
+    application = make.Application(
+        call=make.Call(cohort=cohort, closed=True), organisation=company, sent=True,
+        state=ApplicationState.UNSUCCESSFUL, lead_id=founder.id, figures_agreed_at=days(-400),
+        ended_at=days(-370),
+    )  # fmt: skip
+    following = make.Cohort(programme=cohort.programme)
+    place = make.Participation(cohort=following, organisation=company, state=state)
+    browser.sign_in(founder)
+    browser.fill("programmes.leave_cohort", {"reason": "No time this year."}, id=place.id)
+    run_jobs()
+    asked = session.scalars(select(FigureRequest).filter_by(application_id=application.id)).all()
+    assert len(asked) == (1 if state == "onboarding" else 0)
+
+
 def test_a_later_application_that_is_withdrawn_does_not_end_the_comparison(
     browser, session, make, run_jobs, cohort, company, founder
 ):
