@@ -152,6 +152,7 @@ def test_an_application_goes_on_when_two_agree(
     browser.sign_in(founder)
     page = browser.get("programmes.application", id=application.id)
     assert "Your application is in this stage: Interview." in page.text
+    assert "Show us the product." in page.text
     letter = session.scalars(select(OutgoingMail.text).filter_by(recipient=founder.email)).one()
     assert "the next stage: Interview." in letter
     assert "Choose a time" in letter
