@@ -294,7 +294,7 @@ def hand_over(
         raise Refused(ANSWERED)
     if queries.is_blocked_address(address):
         raise Mistake("email", NOT_THERE)
-    if is_repeat(key, request.id, address, now=now):
+    if is_repeat(key, request.id, address, keep, now=now):
         return
     others = [each for each in request.contact_email.split() if each != address]
     others = [each for each in others if keep is None or each in keep]

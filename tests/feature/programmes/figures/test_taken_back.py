@@ -61,3 +61,14 @@ def test_a_colleague_who_takes_links_back_keeps_their_own(browser, session, figu
     browser.fill("figures.hand_over", {"email": "liv@wrong.example"}, token=own)
     browser.fill("figures.hand_over", {"email": "liv@firm.example", "replaces": "y"}, token=own)
     assert figure_request.contact_email == "ola@firm.example liv@firm.example"
+
+
+def test_a_forgotten_tick_counts_when_the_form_is_sent_again(browser, session, link):
+    browser.fill("figures.hand_over", {"email": "ola@wrong.example"}, token=link)
+    wrong = newest_link(session)
+    key = browser.get("figures.hand_over", token=link).select_one("[name=key]")["value"]
+    given = {"email": "ola@right.example", "key": key}
+    browser.fill("figures.hand_over", given, token=link)
+    browser.fill("figures.hand_over", given | {"replaces": "y"}, token=link)
+    browser.get("figures.answer", token=newest_link(session))
+    browser.get("figures.answer", token=wrong, expect=404)
