@@ -59,7 +59,8 @@ def reopen(
         raise Refused(reason)
     if until <= now:
         raise Mistake("until", PASSED)
-    if is_repeat(key, sorted(sections), request, until, now=now) and application.reopening:
+    asked = sorted(sections), request, by_language, until
+    if is_repeat(key, *asked, now=now) and application.reopening:
         return application.reopening
     reopening = application.reopening or Reopening(application_id=application.id)
     reopening.created_at = now  # what was sent before does not answer this request

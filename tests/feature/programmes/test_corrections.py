@@ -375,3 +375,17 @@ def test_a_correction_that_is_sent_lets_no_other_company_be_reminded_twice(
     correct(browser, sent, short="We make cocoa")
     browser.fill("programmes.send", {"confirm": "y"}, id=sent.id)
     assert session.scalars(select(Reminder.subject_id)).all() == [other.id]
+
+
+def test_a_translation_added_to_a_request_for_correction_is_sent(browser, session, sent, team):
+    sent.state, sent.call.closes_at = ApplicationState.IN_REVIEW, days(-1)
+    browser.sign_in(team)
+    page = browser.get("programmes.reopen", id=sent.id)
+    given = {name: page.select_one(f"input[name={name}]")["value"] for name in ("sections", "key")}
+    given |= {"request": "What do you make?", "until": f"{days(3):%Y-%m-%d}T12:00"}
+    browser.fill("programmes.reopen", given, id=sent.id)
+    before = len(mails(session))
+    for _press in range(2):
+        browser.fill("programmes.reopen", given | {"reason_again": "Hva lager dere?"}, id=sent.id)
+    assert sent.reopening.reason_nb == "Hva lager dere?"
+    assert len(mails(session)) == before + 1
