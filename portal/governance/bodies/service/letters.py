@@ -1,9 +1,10 @@
 """What the chair writes to a whole body."""
 
+from collections.abc import Sequence
 from datetime import datetime, timedelta
-from uuid import uuid5
+from uuid import UUID, uuid5
 
-from sqlalchemy import select
+from sqlalchemy import delete, select
 
 from portal.core.errors import NotAllowed, Refused
 from portal.core.wording import N_, Sentence
@@ -12,7 +13,7 @@ from portal.governance.bodies import mails, policy
 from portal.governance.bodies.audit_actions import BodyAction
 from portal.governance.bodies.queries import seats as queries
 from portal.governance.bodies.service.bodies import require_present
-from portal.models import Actor, Body, Reminder
+from portal.models import Actor, Body, Person, Reminder
 from portal.platform import audit, mail
 from portal.platform.audit import About
 
@@ -26,7 +27,7 @@ SENT_AGAIN = timedelta(hours=1)
 def write_to_all(body: Body, subject: str, text: str, *, actor: Actor, now: datetime) -> int:
     """Write to everybody who sits in a body; return to how many people.
 
-    What is sent twice goes out once.
+    What is sent twice reaches each of them once.
     """
     if not policy.writes(actor, body):
         raise NotAllowed
@@ -35,16 +36,26 @@ def write_to_all(body: Body, subject: str, text: str, *, actor: Actor, now: date
     if not people:
         raise Refused(NOBODY)
     same = uuid5(body.id, "\n".join((str(actor.id), subject, text)))
-    query = select(Reminder).where(Reminder.subject_id == same, Reminder.rule == SENT)
-    sent = db.session.scalar(query) or Reminder(subject_id=same, rule=SENT)
-    if sent.sent_at is None or sent.sent_at < now - SENT_AGAIN:
-        sent.sent_at = now
-        db.session.add(sent)
-        letters = [
-            mails.letter_from_chair(body, each, subject=subject, text=text, writer=actor)
-            for each in people
-        ]
-        mail.queue(*letters)
-        about = About(note=subject, internal=True, details={"people": len(people)})
-        audit.record(BodyAction.WRITTEN_TO, body, actor=actor, now=now, about=about)
-    return len(people)
+    new = claim_readers(same, people, now=now)
+    if not new:  # a second click
+        return len(people)
+    letters = [
+        mails.letter_from_chair(body, each, subject=subject, text=text, writer=actor)
+        for each in new
+    ]
+    mail.queue(*letters)
+    about = About(note=subject, internal=True, details={"people": len(new)})
+    audit.record(BodyAction.WRITTEN_TO, body, actor=actor, now=now, about=about)
+    return len(new)
+
+
+def claim_readers(key: UUID, people: Sequence[Person], *, now: datetime) -> Sequence[Person]:
+    """Return who has not had a letter lately, and note that they get it now."""
+    is_old = Reminder.sent_at < now - SENT_AGAIN
+    db.session.execute(delete(Reminder).where(Reminder.subject_id == key, is_old))
+    sent = set(db.session.scalars(select(Reminder.rule).filter_by(subject_id=key)))
+    new = [each for each in people if f"{SENT}:{each.id}" not in sent]
+    db.session.add_all(
+        Reminder(subject_id=key, rule=f"{SENT}:{each.id}", sent_at=now) for each in new
+    )
+    return new

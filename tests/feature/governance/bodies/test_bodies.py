@@ -277,6 +277,17 @@ def test_the_chair_writes_to_the_whole_body_once(browser, session, make):
     assert {letter.written_by_id for letter in letters} == {chair.id}
 
 
+def test_a_letter_sent_again_reaches_who_got_a_seat_since(office, session, make):
+    first = make.BodySeat(body__slug="board")
+    sent = {"subject": "Dinner", "text": "At seven."}
+    office.fill("governance.write_to_body", sent, slug="board")
+    forgotten = make.BodySeat(body=first.body)
+    office.fill("governance.write_to_body", sent, slug="board")
+    readers = session.scalars(select(OutgoingMail.recipient).filter_by(subject="Dinner"))
+    assert sorted(readers) == sorted([first.person.email, forgotten.person.email])
+    assert "Sent to 1 person." in office.get("governance.body", slug="board").text
+
+
 def test_where_nobody_sits_nobody_types_a_letter_or_a_proposal(office, make):
     make.Body(slug="board")
     for page in ("governance.write_to_body", "governance.propose_in_writing"):
