@@ -197,26 +197,20 @@ def reported_sessions(mentor: Mentor) -> Sequence[MentorSession]:
     return db.session.scalars(statement.limit(MOST_REPORTED)).all()
 
 
-def free_and_unconfirmed(
-    mentor: Mentor, *, now: datetime
-) -> tuple[Sequence[MentorSession], Sequence[MentorSession]]:
-    """Return the times that companies can book, and those that not both sides have confirmed."""
+def unconfirmed_sessions(mentor: Mentor, *, now: datetime) -> Sequence[MentorSession]:
+    """Return the past times of a mentor that not both sides have confirmed."""
     unconfirmed = or_(
         MentorSession.mentor_confirmed_at.is_(None), MentorSession.company_confirmed_at.is_(None)
     )
     may_count = MentorSession.state != SessionState.MISSED  # for the funder, however old it is
-    over = (MentorSession.starts_at <= now) & (is_recent(now=now) | may_count) & unconfirmed
-    statement = select(MentorSession).where(
+    statement = sessions_of(
         MentorSession.mentor_id == mentor.id,
-        or_(
-            BOOKABLE & (MentorSession.starts_at > now),
-            MentorSession.state.in_((SessionState.BOOKED, *REPORTED)) & over,
-        ),
+        MentorSession.state.in_((SessionState.BOOKED, *REPORTED)),
+        MentorSession.starts_at <= now,
+        is_recent(now=now) | may_count,
+        unconfirmed,
     )
-    whole = statement.options(*with_both_sides()).order_by(MentorSession.starts_at)
-    rows = db.session.scalars(whole.limit(MOST)).all()
-    free = [row for row in rows if row.state is SessionState.FREE]
-    return free, [row for row in rows if row.state is not SessionState.FREE]
+    return db.session.scalars(statement).all()
 
 
 def last_agreed(mentor: Mentor, *, now: datetime) -> Mapping[UUID | None, str]:

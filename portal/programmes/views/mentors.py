@@ -103,14 +103,13 @@ def mentor(mentor: Mentor) -> ResponseReturnValue:
     actor, now = current_actor(), request_time()
     keeps = policy.manages_hours(actor, mentor)
     companies = mentoring_queries.mentorings_of_mentor(mentor) if keeps else []
-    free, unsettled = session_queries.free_and_unconfirmed(mentor, now=now)
     return render_template(
         "programmes/mentors/mentor.html",
         mentor=mentor,
         keeps=keeps,
         runs=policy.runs_mentor(actor, mentor),
-        free=free,
-        unsettled=unsettled if keeps else (),
+        free=session_queries.free_sessions(mentor, now=now),
+        unsettled=session_queries.unconfirmed_sessions(mentor, now=now) if keeps else (),
         companies=companies,
         spent=mentoring_queries.minutes_spent(companies),
         load=queries.loads(now=now, mentor=mentor)[mentor.id] if keeps else None,

@@ -54,3 +54,11 @@ def test_both_sides_have_their_time_first(browser, hour, recent):
 def test_a_time_that_nobody_booked_is_not_settled(browser, hour, state):
     hour.state, hour.participation = state, None
     assert not browser.get("mentors.settle", id=hour.id).select("[name=counts]")
+
+
+def test_a_long_list_of_them_hides_no_free_time(browser, make, monkeypatch, mentor, hour):
+    monkeypatch.setattr("portal.programmes.queries.mentor_sessions.MOST", 1)
+    make.MentorSession(mentor=mentor, state=SessionState.FREE, starts_at=days(3))
+    page = browser.get("mentors.mentor", id=mentor.id)
+    assert page.select("[aria-labelledby=free] li")
+    assert page.select("[aria-labelledby=unsettled] li")
