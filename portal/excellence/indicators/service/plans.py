@@ -66,7 +66,7 @@ def plan_row(
         (each, own)
         for each, own in numbered
         if not names_of(each) & other_names
-        and not is_other_namesake(each, row.name, row.group, own)
+        and not is_other_namesake(each, row.name, row.group, own=own)
     ]
     alike = [each for each, own in free if is_alike(row.name, each, own)] or renumbered
     for before in alike:
@@ -101,8 +101,8 @@ def successors(earlier: IndicatorSet, later: IndicatorSet) -> Mapping[UUID, Indi
         (old, each)
         for each in later.indicators
         if (old := by_code.get(each.code))
-        and not is_other_namesake(old, each.name_en, each.group_en, earlier.indicators)
-        and not is_other_namesake(old, each.name_nb, each.group_nb, earlier.indicators)
+        and not is_other_namesake(old, each.name_en, each.group_en, own=earlier.indicators)
+        and not is_other_namesake(old, each.name_nb, each.group_nb, own=earlier.indicators)
     ]
     same = {before.id: each for before, each in pairs if names_of(before) & names_of(each)}
     others = [each for each in later.indicators if each not in same.values()]
@@ -144,7 +144,9 @@ def namesakes(name: str, group: str, own: Sequence[Indicator]) -> Sequence[Indic
     return in_group or named
 
 
-def is_other_namesake(before: Indicator, name: str, group: str, own: Sequence[Indicator]) -> bool:
+def is_other_namesake(
+    before: Indicator, name: str, group: str, *, own: Sequence[Indicator]
+) -> bool:
     """Tell whether an indicator has a name, but the group points to another of its set."""
     return name.casefold() in names_of(before) and before not in namesakes(name, group, own)
 
