@@ -34,7 +34,7 @@ NEXT: dict[S, str] = {
     S.OFFER_LAPSED: N_("The offer was not signed in time, and has expired."),
     S.WITHDRAWN: N_("This application is withdrawn. There is nothing more to do."),
     S.PLACED_OTHERWISE: N_(
-        "You have a place in this cohort through another application. There is nothing more to do."
+        "You got a place in this cohort through another application. There is nothing more to do."
     ),
     S.LAPSED: N_("This application was not sent. Your answers are still here."),
 }  # fmt: skip

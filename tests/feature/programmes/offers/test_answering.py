@@ -87,6 +87,7 @@ def test_who_accepts_waits_for_no_place_in_the_cohort_any_more(
     assert elsewhere.state is ApplicationState.WAITLISTED
     page = browser.get("programmes.application", id=here.id)
     assert "got its place by another application" in page.text
+    assert "You got a place in this cohort" in page.text  # true also once it has left
 
 
 @pytest.mark.both_databases
