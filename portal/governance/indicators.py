@@ -177,7 +177,8 @@ def strategy_process(at: AsOf) -> Reading:
         .group_by(Consultation.id)
         .order_by(Consultation.closes_on.desc())
     ).all()
-    has_strategy = db.session.scalar(select(Strategy.id).limit(1)) is not None
+    strategies = select(Strategy.id).where(Strategy.state != StrategyState.MISTAKEN)
+    has_strategy = db.session.scalar(strategies.limit(1)) is not None
     return Reading(
         value=exists(has_strategy and consultations),
         missing=[] if has_strategy else [ListedRow(name="", about=NO_STRATEGY)],

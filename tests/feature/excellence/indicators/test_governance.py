@@ -158,6 +158,8 @@ def test_members_were_heard_and_said_how_satisfied_they_are(read, make, at):
         0,
         ["There is no strategy yet, nor a draft of one"],
     )
+    make.Strategy(state="mistaken", mistake="Never adopted.")  # its draft was thrown away
+    assert read("strategy_process")[0] == 0
     make.Strategy(state="draft", resolution=None)
     assert read("strategy_process") == (1, ["How are we?"])
     asked.asks_members = False
