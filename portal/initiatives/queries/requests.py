@@ -235,7 +235,7 @@ def last_answer(request: HelpRequest) -> AuditEvent | None:
     """Return by whom and when a request was answered last, or withdrawn."""
     answers = (
         HelpAction.AGREED.value, HelpAction.OFFERED.value, HelpAction.QUESTIONED.value,
-        HelpAction.DECLINED.value, HelpAction.WITHDRAWN.value,
+        HelpAction.DECLINED.value, HelpAction.CALLED_OFF.value, HelpAction.WITHDRAWN.value,
     )  # fmt: skip
     query = select(AuditEvent).where(
         AuditEvent.subject_type == request.__tablename__,

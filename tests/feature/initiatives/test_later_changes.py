@@ -165,3 +165,17 @@ def test_a_correction_gives_no_more_than_was_agreed(browser, make, session, memb
     page = browser.fill("initiatives.correct", sent, id=request.id, expect=422)
     assert str(request.agreed) in page.select_one("#quantity-error").text
     assert request.delivered == 3
+
+
+def test_who_answers_what_was_called_off_reads_who_did_that(
+    browser, make, session, member, item, expert
+):
+    ask(browser, make, member, item)
+    request, colleague = only(session), make.staff("programmes")
+    answer(browser, request, expert.person)
+    browser.sign_in(colleague, now=NOW)
+    browser.fill("initiatives.call_off", {"reason": "The lab is closed."}, id=request.id)
+    browser.sign_in(expert.person, now=NOW)
+    browser.get("initiatives.answer", id=request.id, expect=302)
+    page = browser.open("GET", browser.response.location)
+    assert f"{colleague.name} has answered this already" in page.main.text
