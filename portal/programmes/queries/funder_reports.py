@@ -35,10 +35,10 @@ from portal.programmes.rules.funder_reports import (
 )
 
 
-def any_report(id: UUID) -> FunderReport:
-    """Return a report to the worker, locked. Raises Missing when there is none."""
+def any_report(id: UUID) -> FunderReport | None:
+    """Return a report to the worker, locked, unless it was thrown away."""
     statement = select(FunderReport).where(FunderReport.id == id).with_for_update()
-    return present(db.session.scalar(statement))
+    return db.session.scalar(statement)
 
 
 def report(id: UUID, *, actor: Actor) -> FunderReport:

@@ -94,7 +94,7 @@ def section_of(report: FunderReport, number: int, *, now: datetime) -> ReportSec
 def make_step(report_id: UUID, number: int, *, now: datetime) -> None:
     """Compute and store one section, so that the page can show progress."""
     report = queries.any_report(report_id)
-    if report.state is not ReportState.MAKING:
+    if report is None or report.state is not ReportState.MAKING:
         return
     report.made_at = now
     section = section_of(report, number, now=report.made_at).as_dict()
@@ -106,7 +106,7 @@ def make_step(report_id: UUID, number: int, *, now: datetime) -> None:
 def finish(report_id: UUID, *, now: datetime) -> None:
     """Add the comparison with the last report, and mark the report as a draft."""
     report = queries.any_report(report_id)
-    if report.state is not ReportState.MAKING:
+    if report is None or report.state is not ReportState.MAKING:
         return
     period = Period(report.from_on, report.to_on, today(now=now))
     report.content = report.content | compare_with_last(report, now=now) | {
