@@ -11,12 +11,15 @@ from sqlalchemy.orm import contains_eager, joinedload
 
 from portal.core.errors import Missing, Refused, present
 from portal.core.wording import N_, Sentence
+from portal.excellence.assessments.audit_actions import AssessmentAction
 from portal.extensions import db
 from portal.models import (
     Actor,
     Assessment,
     AssessmentExpert,
     AssessmentPack,
+    AssessmentState,
+    AuditEvent,
     ExpertQuestion,
     ExpertScore,
     Indicator,
@@ -118,6 +121,19 @@ def scores_of_experts(assessment: Assessment, *, now: datetime) -> Sequence[Expe
         contains_eager(ExpertScore.indicator),
     )
     return db.session.scalars(whole.order_by(Indicator.position, ExpertScore.id)).all()
+
+
+def scores_when_given_up(assessment: Assessment) -> Sequence[ExpertScore]:
+    """Return the experts' scores of an assessment that was given up after its visit had ended."""
+    if assessment.state is not AssessmentState.GIVEN_UP:
+        return ()
+    query = select(AuditEvent.at).where(
+        AuditEvent.subject_type == assessment.__tablename__,
+        AuditEvent.subject_id == assessment.id,
+        AuditEvent.action == AssessmentAction.GIVEN_UP.value,
+    )
+    given_up_at = db.session.scalar(query.limit(1))
+    return scores_of_experts(assessment, now=given_up_at) if given_up_at else ()
 
 
 def expert_questions(assessment: Assessment, *about: UUID) -> Sequence[ExpertQuestion]:

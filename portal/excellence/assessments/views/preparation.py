@@ -58,6 +58,7 @@ def assessment(assessment: Assessment) -> ResponseReturnValue:
         recommended=[task for task in tasks if task.assessment_id != assessment.id],
         experts=experts,
         expert_questions=packs.expert_questions(assessment) if experts else (),
+        expert_scores=packs.scores_when_given_up(assessment),
         visit=rules.visit_days(assessment),
         newer=queries.newer_official_set(assessment, rules.own_day(now)),
         unready=rules.not_freezable(assessment, now=now),

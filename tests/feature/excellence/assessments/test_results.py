@@ -265,3 +265,16 @@ def test_the_office_opens_a_certificate_that_the_public_is_not_shown(browser, of
     [link] = page.find_all("a", string="gold.pdf")
     browser.open("GET", link["href"])
     assert browser.response.data == b"%PDF-1.4 gold"
+
+
+@pytest.mark.parametrize(("ends_in", "is_shown"), [(-1, True), (1, False)])
+def test_scores_are_read_of_what_was_given_up_only_if_the_visit_was_over_then(
+    browser, session, make, office, indicators, visited, at, ends_in, is_shown
+):
+    expert = make.AssessmentExpert(assessment=visited)
+    session.add(ExpertScore(expert=expert, indicator=indicators[0], points=1, comment="Too thin."))
+    visited.visit_ends_at, later = days(ends_in), days(3)
+    browser.fill("assessments.give_up", {"reason": "No report will come."}, id=visited.id)
+    at(later)
+    browser.sign_in(office, now=later)
+    assert ("Too thin." in browser.get("assessments.assessment", id=visited.id).text) is is_shown
