@@ -272,6 +272,11 @@ LINES = {
         N_("It makes members of a kind that two have to approve."),
         "members.member_import",
     ),
+    import_queries.FINISH_LIST: line_for(
+        N_("Finish the import that %(name)s has confirmed"),
+        N_("It no longer takes two. Nothing is written yet."),
+        "members.member_import",
+    ),
     pending_tier_requests.WISH: line_for(
         N_("%(name)s asks for another year or another kind of membership"),
         N_("Agree to it, or say why not."),

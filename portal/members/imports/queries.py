@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import Row, Select, exists, false, func, literal, or_, select
+from sqlalchemy import Row, Select, String, case, cast, exists, false, func, literal, or_, select
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
@@ -18,7 +18,9 @@ from portal.models import (
     ImportRow,
     ImportState,
     ImportVerdict,
+    JoiningTerms,
     MemberImport,
+    MembershipTier,
     Organisation,
     Person,
     PersonState,
@@ -34,8 +36,8 @@ MARKED = "marked"
 MOST_MARKED = 200
 #: Exact counts end here.
 MOST_COUNTED = 1_000
-#: The kind of the lines on a desk about lists that take a second person.
-CONFIRM_LIST = "confirm list"
+#: The kinds of the lines on a desk about lists that take a second person, or no longer do.
+CONFIRM_LIST, FINISH_LIST = "confirm list", "finish list"
 #: That of the line about people to invite, and for how long after they were brought in it stands.
 INVITE, ASKED_TO_INVITE = "invite", timedelta(days=30)
 
@@ -205,16 +207,21 @@ def organisation_of(person: Person) -> Organisation:
 
 
 def select_to_confirm(person_id: UUID) -> TaskQuery:
-    """Select the lists that a colleague confirmed, and that take a second person."""
+    """Select the lists with a first confirmation; one's own only if they no longer take two."""
+    is_listed = cast(MemberImport.kinds, String).contains('"' + MembershipTier.code + '"')
+    takes_two = or_(
+        exists().where(JoiningTerms.two_approve),
+        exists().where(MembershipTier.two_approve, is_listed),
+    )
     return (
         select(
-            literal(CONFIRM_LIST).label("kind"),
+            case((takes_two, CONFIRM_LIST), else_=FINISH_LIST).label("kind"),
             MemberImport.id,
             Person.name.label("name"),
             literal("").label("slug"),
             MemberImport.moved_at.label("at"),
         )
         .join(Person, Person.id == MemberImport.first_confirmed_by_id)
-        .where(MemberImport.state == ImportState.READY, Person.id != person_id)
+        .where(MemberImport.state == ImportState.READY, or_(Person.id != person_id, ~takes_two))
         .order_by(MemberImport.moved_at)
     )

@@ -337,3 +337,17 @@ def test_an_exclusion_comes_to_its_proposers_desk_once_one_decides(browser, make
     desk = browser.get("site.desk")
     assert desk.select(link)
     assert "A colleague proposed" not in desk.text
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("always", ["", "y"])
+def test_a_list_comes_to_the_desk_of_the_first_once_one_decides(
+    browser, another_browser, make, list_of_gold, always
+):
+    make.MembershipTier(code="old", two_approve=True)
+    browser.press("members.member_import", "Confirm as the first of two", id=list_of_gold.id)
+    another_browser.sign_in(make.staff("administrator"))
+    another_browser.send("members.decided_by_two", {"kinds": ["old"], "applications": always})
+    lines = browser.get("site.desk").select(f"a[href$='{list_of_gold.id}']")
+    assert len(lines) == (0 if always else 1)
+    assert ("two have to approve" in another_browser.get("site.desk").text) is bool(always)
