@@ -49,7 +49,7 @@ class MembershipTurn(Word):
 class ExclusionState(Word):
     """How far the exclusion of a member has come."""
 
-    PROPOSED = "proposed", N_("Waits for a second person"), "wait"
+    PROPOSED = "proposed", N_("Waits for a decision"), "wait"
     DECIDED = "decided", N_("Decided"), "bad"
     DROPPED = "dropped", N_("Dropped")
 

@@ -351,3 +351,14 @@ def test_a_list_comes_to_the_desk_of_the_first_once_one_decides(
     lines = browser.get("site.desk").select(f"a[href$='{list_of_gold.id}']")
     assert len(lines) == (0 if always else 1)
     assert ("two have to approve" in another_browser.get("site.desk").text) is bool(always)
+
+
+def test_an_exclusion_waits_for_no_second_person_once_one_decides(browser, make):
+    member = make.MembershipPeriod().membership
+    browser.sign_in(make.staff("administrator"))
+    browser.fill("members.exclude", {"reason": "So."}, slug=member.organisation.slug)
+    browser.send("members.decided_by_two", {"exclusions": ""})
+    listed = browser.get("members.exclusions_list")
+    link = listed.select_one("main a[href^='/admin/exclusions/']")
+    for page in (listed, browser.open("GET", link["href"])):
+        assert "a second person" not in page.text

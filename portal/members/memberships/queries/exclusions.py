@@ -36,7 +36,7 @@ def exclusion(id: UUID, *, actor: Actor) -> Exclusion:
 
 
 def proposed_exclusions(*, actor: Actor) -> Sequence[Row[UUID, datetime, date, str, str]]:
-    """Return the exclusions that wait for a second person, the oldest first."""
+    """Return the exclusions that wait for a decision, the oldest first."""
     rows = (
         Exclusion.visible_to(actor)
         .join(Membership, Membership.id == Exclusion.membership_id)
@@ -57,7 +57,7 @@ def proposed_exclusions(*, actor: Actor) -> Sequence[Row[UUID, datetime, date, s
 
 
 def waiting_exclusion(membership: Membership, *, actor: Actor) -> Exclusion | None:
-    """Return the exclusion of a member that waits for a second person, if this person sees it."""
+    """Return the exclusion of a member that waits for a decision, if this person sees it."""
     if not actor.works_on(StaffRole.MEMBERSHIP):
         return None
     rows = Exclusion.visible_to(actor).where(

@@ -92,7 +92,7 @@ def exclude(membership: Membership, form: ExcludeForm) -> ResponseReturnValue:
 @bp.get("/admin/exclusions")
 @signed_in(may=accounts_policy.membership_staff)
 def exclusions_list() -> ResponseReturnValue:
-    """List the exclusions that wait for a second person."""
+    """List the exclusions that wait for a decision."""
     rows = exclusions_queries.proposed_exclusions(actor=current_actor())
     return render_template("members/memberships/exclusions.html", rows=rows)
 
