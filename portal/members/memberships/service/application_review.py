@@ -55,6 +55,9 @@ RENEWS_INSTEAD = Sentence(
 )
 APPLIED_ANEW = Sentence(N_("They have applied anew meanwhile. Go on with that application."))
 PAST = Sentence(N_("Choose a day after today."))
+OTHER_DAY = Sentence(
+    N_("You approved this already, with another first day. Correct it on the membership’s page.")
+)
 TOO_FAR = Sentence(N_("Choose a day within a year."))
 BEFORE_TODAY = Sentence(N_("A membership begins today at the earliest."))
 
@@ -189,6 +192,8 @@ def approve(row: MembershipApplication, from_on: date, *, actor: Actor, now: dat
     """
     lock_for_staff(row, actor=actor, now=now)
     if row.state is JoiningState.APPROVED:
+        if row.decided_by_id == actor.id:
+            require_same_start(row, from_on)
         return True
     require_valid_start(from_on, now=now)
     if waits_for_first(row, now=now):
@@ -226,6 +231,12 @@ def require_valid_start(from_on: date, *, now: datetime) -> None:
         raise Mistake("from_on", BEFORE_TODAY)
     if from_on > day + FURTHEST:
         raise Mistake("from_on", TOO_FAR)
+
+
+def require_same_start(row: MembershipApplication, from_on: date) -> None:
+    """Refuse a repeated approval whose first day the membership does not have."""
+    if row.membership and all(each.from_on != from_on for each in row.membership.periods):
+        raise Refused(OTHER_DAY)
 
 
 def approve_first(row: MembershipApplication, *, actor: Actor, now: datetime) -> None:

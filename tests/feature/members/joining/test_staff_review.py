@@ -380,3 +380,12 @@ def test_the_first_of_two_is_not_offered_to_approve_again(browser, make, submiss
         browser.sign_in(person)
         page = browser.get("members.handle_joining", id=submission.id)
         assert len(page.select("a[href$='/approve']")) == links
+
+
+def test_approving_again_with_another_first_day_is_refused(browser, submission, staff):
+    browser.sign_in(staff)
+    browser.fill("members.approve_joining", id=submission.id)
+    later = {"from_on": str(today() + timedelta(days=7))}
+    page = browser.send("members.approve_joining", later, id=submission.id, expect=409)
+    assert "with another first day" in page.text
+    assert [each.from_on for each in submission.membership.periods] == [today()]
