@@ -19,7 +19,6 @@ from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.locks import lock
-from portal.platform.reminders import was_reminded
 
 #: The most letters that one message may send.
 MOST = 200
@@ -37,8 +36,8 @@ def message_delegates(
 ) -> int:
     """Write to delegates of an event, each in a letter of their own. Returns to how many.
 
-    The same message to the same people goes out once a day. Who has left the organisation whose
-    place it is gets none, nor does a blocked account.
+    The same message to the same places reaches each holder once a day. Who has left the
+    organisation whose place it is gets none, nor does a blocked account.
     """
     require_staff(actor=actor)
     if not subject.strip():
@@ -61,14 +60,29 @@ def message_delegates(
     if not delegates:
         raise Refused(NOBODY)
     lock(event)
-    number = sum(map(is_written_to, delegates))
     key = uuid5(event.id, repr((today(now=now), subject, text, [each.id for each in delegates])))
-    if not was_reminded(key, SENT):
-        db.session.add(Reminder(subject_id=key, rule=SENT, sent_at=now))
-        about = About(note=subject, internal=True, details={"people": number})
-        audit.record(EventAction.WRITTEN_TO, event, actor=actor, now=now, about=about)
-        queue_letters(event, delegates, subject=subject, text=text, actor=actor)
+    unreached = claim_readers(key, delegates, now=now)
+    number = sum(map(is_written_to, unreached))
+    if not number:  # a second click
+        return sum(map(is_written_to, delegates))
+    about = About(note=subject, internal=True, details={"people": number})
+    audit.record(EventAction.WRITTEN_TO, event, actor=actor, now=now, about=about)
+    queue_letters(event, unreached, subject=subject, text=text, actor=actor)
     return number
+
+
+def claim_readers(key: UUID, delegates: Sequence[Delegate], *, now: datetime) -> Sequence[Delegate]:
+    """Return the places whose holder has not had a message, and note who gets it now."""
+    places = {uuid5(key, f"{each.id} {each.email}"): each for each in delegates}
+    noted = select(Reminder.subject_id).where(Reminder.subject_id.in_(list(places)))
+    sent = set(db.session.scalars(noted))
+    unreached = {id: each for id, each in places.items() if id not in sent}
+    db.session.add_all(
+        Reminder(subject_id=id, rule=SENT, sent_at=now)
+        for id, each in unreached.items()
+        if is_written_to(each)
+    )
+    return list(unreached.values())
 
 
 def is_written_to(delegate: Delegate) -> bool:

@@ -305,3 +305,15 @@ def test_a_change_of_language_or_theme_stays_with_the_next_readers(
     browser.language = choice.get("language", "en")
     page = browser.open("GET", browser.response.location)
     assert [box["value"] for box in page.select("[name=ids][checked]")] == [str(last.id)]
+
+
+def test_a_message_sent_again_reaches_a_substitute(browser, session, make, ticket, team):
+    stays, leaves = make.delegate(ticket), make.delegate(ticket)
+    expected = [stays.email, leaves.email, "ola@nordlys.example"]
+    words = {"subject": "Coats", "text": "It is cold.", "ids": [str(stays.id), str(leaves.id)]}
+    browser.send("events.message_delegates", words, slug="ibc")
+    browser.fill("events.substitute", {"name": "Ola", "email": expected[-1]}, id=leaves.id)
+    browser.send("events.message_delegates", words, slug="ibc")
+    readers = select(OutgoingMail.recipient).where(OutgoingMail.subject.contains("Coats"))
+    assert sorted(session.scalars(readers)) == sorted(expected)
+    assert "1 e-mail is on its way." in browser.open("GET", browser.response.location).text
