@@ -38,14 +38,18 @@ class InterviewSeries:
     place: str = ""
 
 
-def offer_times(stage: CallStage, series: InterviewSeries, *, actor: Actor, now: datetime) -> None:
-    """Offer applicants some times for a talk, and tell those who had none to choose from."""
+def offer_times(stage: CallStage, series: InterviewSeries, *, actor: Actor, now: datetime) -> int:
+    """Offer applicants some times for a talk, and tell those who had none to choose from.
+
+    Returns how many of the times are new.
+    """
     if series.starts_at <= now:
         raise Mistake("starts_at", PAST)
     lock(stage)
     waiting = queries.waiting_applications(stage, now=now)
     place = series.place.casefold()
     there = [time for time in queries.times(stage, actor=actor) if time.place.casefold() == place]
+    added = 0
     for number in range(min(series.number, MOST_AT_ONCE)):
         starts_at = series.starts_at + timedelta(minutes=number * series.minutes)
         if any(time.starts_at == starts_at and time.minutes == series.minutes for time in there):
@@ -59,12 +63,14 @@ def offer_times(stage: CallStage, series: InterviewSeries, *, actor: Actor, now:
         )
         require_no_overlap(row, there, zone=stage.call.zone)
         db.session.add(row)
+        added += 1
     about = About(internal=True)
     audit.record(ProgrammeAction.TIMES_OFFERED, stage.call, actor=actor, now=now, about=about)
     if waiting and queries.free_times(waiting[0], now=now):
         for application in waiting:
             people = applicants_to_notify(application, now=now)
             mail.queue(*letters.times_offered(application, people))
+    return added
 
 
 def require_no_overlap(time: InterviewTime, others: Sequence[InterviewTime], *, zone: str) -> None:

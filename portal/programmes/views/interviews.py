@@ -24,11 +24,24 @@ def interview_times(stage: CallStage, form: OfferTimesForm) -> ResponseReturnVal
     """Show who comes when, and offer more times."""
     actor = current_actor()
     if form.accepted:
-        service.offer_times(stage, form.series(), actor=actor, now=request_time())
-        flash(_("The times are open to applicants in this stage."), "good")
+        series = form.series()
+        added = service.offer_times(stage, series, actor=actor, now=request_time())
+        flash_offered(added, asked=series.number)
         return redirect(url_for(".interview_times", id=stage.id))
     times, over = queries.times(stage, actor=actor), rules.not_planned(stage.call)
     return form.page("programmes/stages/times.html", stage=stage, times=times, over=over)
+
+
+def flash_offered(added: int, *, asked: int) -> None:
+    """Say that times are open, and that some were there already."""
+    if added:
+        flash(_("The times are open to applicants in this stage."), "good")
+    if added < asked:
+        text = _(
+            "Times that this place had already are offered only once. "
+            "For talks side by side, give each panel its own room or link."
+        )
+        flash(text, "info")
 
 
 @bp.post("/manage/times/<uuid:id>/remove")

@@ -155,3 +155,12 @@ def test_nearly_the_same_times_are_refused(browser, session, read, invited, chan
     page = browser.send("programmes.interview_times", TIMES | change, id=read.stage.id, expect=422)
     assert "overlap the talk on" in page.text
     assert session.query(InterviewTime).count() == 2
+
+
+@pytest.mark.parametrize("number", ["2", "3"])
+def test_times_that_were_there_already_are_said_to_be(browser, read, invited, number):
+    assert "offered only once" not in browser.open("GET", browser.response.location).text
+    browser.send("programmes.interview_times", TIMES | {"number": number}, id=read.stage.id)
+    page = browser.open("GET", browser.response.location)
+    assert "offered only once" in page.text
+    assert ("The times are open" in page.text) is (number == "3")
