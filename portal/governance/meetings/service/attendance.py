@@ -143,7 +143,7 @@ def step_out(
 ) -> None:
     """Keep somebody from an item in which they have an interest: its papers and minutes too.
 
-    They say so themselves, or whoever leads the body does.
+    They say so themselves, or whoever leads the body does. A further reason joins the first.
     """
     may = policy.attends_item if person_id == actor.id else policy.prepares_item
     if not may(actor, item):
@@ -153,12 +153,20 @@ def step_out(
         raise Refused(TOO_LATE)
     if person_id != actor.id and not takes_part(person_id, item.meeting, now=now):
         raise Mistake("person_id", NO_SEAT)
-    if has_stepped_out(item.id, person_id):
+    row = has_stepped_out(item.id, person_id)
+    if row is None:
+        row = Recusal(
+            item_id=item.id,
+            person_id=person_id,
+            reason=reason,
+            recorded_by_id=actor.id,
+            created_at=now,
+        )
+        db.session.add(row)
+    elif reason in row.reason:  # nothing new
         return
-    row = Recusal(
-        item_id=item.id, person_id=person_id, reason=reason, recorded_by_id=actor.id, created_at=now
-    )
-    db.session.add(row)
+    else:
+        row.reason = f"{row.reason}\n{reason}".strip()
     audit.record(MeetingAction.STEPPED_OUT, item, actor=actor, now=now)
 
 

@@ -449,3 +449,11 @@ def test_who_stepped_out_is_named_though_the_seat_was_handed_on_from_that_day(
     page = browser.get("governance.minutes", id=loan.meeting_id).main
     assert "Per Dahl" in page.text
     assert "Stepped out: Per Dahl" in page.text
+
+
+def test_a_second_interest_is_written_below_the_first(browser, loan, per):
+    for reason in ("", "Owns shares.", "A brother’s bank.", "A brother’s bank.", ""):
+        said = {"person_id": str(per.id), "reason": reason}
+        browser.fill("governance.step_out", said, id=loan.id)
+    [noted] = browser.get("governance.step_out", id=loan.id).select("main .rows .said")
+    assert noted.text == "Owns shares.\nA brother’s bank."
