@@ -67,7 +67,7 @@ def message_delegates(
         return sum(map(is_written_to, delegates))
     about = About(note=subject, internal=True, details={"people": number})
     audit.record(EventAction.WRITTEN_TO, event, actor=actor, now=now, about=about)
-    queue_letters(event, unreached, subject=subject, text=text, actor=actor)
+    queue_letters(event, unreached, among=delegates, subject=subject, text=text, actor=actor)
     return number
 
 
@@ -91,9 +91,18 @@ def is_written_to(delegate: Delegate) -> bool:
 
 
 def queue_letters(
-    event: Event, delegates: Sequence[Delegate], *, subject: str, text: str, actor: Actor
+    event: Event,
+    delegates: Sequence[Delegate],
+    *,
+    among: Sequence[Delegate],
+    subject: str,
+    text: str,
+    actor: Actor,
 ) -> None:
-    """Queue a letter to each delegate, and a copy to whoever registered them."""
+    """Queue a letter to each delegate, and a copy to whoever registered them.
+
+    `among` are all whom the message is for, also those who have had it.
+    """
     words = {"subject": subject, "text": text}
     mail.queue(
         *(
@@ -102,17 +111,19 @@ def queue_letters(
         ),
         *(
             letters.message_copy(event, coordinator, names, **words, writer=actor)
-            for coordinator, names in delegates_by_coordinator(delegates).items()
+            for coordinator, names in delegates_by_coordinator(delegates, among=among).items()
         ),
     )
 
 
-def delegates_by_coordinator(delegates: Sequence[Delegate]) -> Mapping[Person, Sequence[str]]:
+def delegates_by_coordinator(
+    delegates: Sequence[Delegate], *, among: Sequence[Delegate] = ()
+) -> Mapping[Person, Sequence[str]]:
     """Return the names of delegates by who registered them, where that is somebody else.
 
     Who left the organisation hears no more of them, and who gets the letter anyway needs no copy.
     """
-    read_it = {key for delegate in delegates for key in (delegate.email, delegate.person_id)}
+    read_it = {key for each in (*delegates, *among) for key in (each.email, each.person_id)}
     names: dict[Person, list[str]] = {}
     for delegate in filter(is_written_to, delegates):
         by = delegate.registration.registered_by

@@ -229,3 +229,19 @@ def test_the_copy_of_a_message_names_only_who_got_it(
     (copy,) = session.scalars(copies)
     assert "Ola Vik" in copy
     assert "Liv Dal" not in copy
+
+
+def test_who_has_had_a_message_gets_no_copy_when_it_is_sent_again(
+    actions, session, event, ticket, company, coordinator, staff
+):
+    own, other = actions.register(
+        ticket, "Ola Vik", "Liv Dal", by=coordinator, organisation=company
+    )
+    own.person, own.email = coordinator, coordinator.email
+    words = {"subject": "Coats", "text": "It is cold."}
+    holders = ["liv@nordlys.example", "per@nordlys.example"]
+    for address in holders:
+        other.email = address
+        actions(messages.message_delegates, event, [own.id, other.id], **words, by=staff)
+    readers = select(OutgoingMail.recipient).where(OutgoingMail.subject.contains("Coats"))
+    assert sorted(session.scalars(readers)) == sorted([coordinator.email, *holders])
