@@ -163,7 +163,7 @@ def step_out(
             created_at=now,
         )
         db.session.add(row)
-    elif reason in row.reason:  # nothing new
+    elif set(reason.splitlines()) <= set(row.reason.splitlines()):  # nothing new
         return
     else:
         row.reason = f"{row.reason}\n{reason}".strip()

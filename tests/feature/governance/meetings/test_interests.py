@@ -457,3 +457,11 @@ def test_a_second_interest_is_written_below_the_first(browser, loan, per):
         browser.fill("governance.step_out", said, id=loan.id)
     [noted] = browser.get("governance.step_out", id=loan.id).select("main .rows .said")
     assert noted.text == "Owns shares.\nA brother’s bank."
+
+
+def test_a_second_interest_is_kept_though_its_words_stand_in_the_first(browser, loan, per):
+    for reason in ("Nordlys Holding", "Nordlys"):
+        said = {"person_id": str(per.id), "reason": reason}
+        browser.fill("governance.step_out", said, id=loan.id)
+    [noted] = browser.get("governance.step_out", id=loan.id).select("main .rows .said")
+    assert noted.text == "Nordlys Holding\nNordlys"
