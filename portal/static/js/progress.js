@@ -6,7 +6,9 @@ const look = async () => {
     const answer = await fetch(location.href, { headers: { Accept: "text/html" } });
     const page = new DOMParser().parseFromString(await answer.text(), "text/html");
     const fresh = answer.ok && page.querySelector("[data-progress]");
-    if (answer.ok && (!fresh || page.querySelector("h1").textContent !== document.querySelector("h1").textContent)) {
+    const done = answer.ok && (!fresh || page.querySelector("h1").textContent !== document.querySelector("h1").textContent);
+    // Reloading would take away a question that waits for its answer.
+    if (done && !document.querySelector("dialog[open]")) {
       location.reload();
       return;
     }
