@@ -62,3 +62,8 @@ def test_a_long_list_of_them_hides_no_free_time(browser, make, monkeypatch, ment
     page = browser.get("mentors.mentor", id=mentor.id)
     assert page.select("[aria-labelledby=free] li")
     assert page.select("[aria-labelledby=unsettled] li")
+
+
+def test_staff_read_that_reports_leave_it_out(browser, mentor, hour):
+    page = browser.get("mentors.mentor", id=mentor.id)
+    assert "not at all if nobody has said that they met" in page.main.text
