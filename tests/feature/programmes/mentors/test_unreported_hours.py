@@ -67,3 +67,10 @@ def test_a_long_list_of_them_hides_no_free_time(browser, make, monkeypatch, ment
 def test_staff_read_that_reports_leave_it_out(browser, mentor, hour):
     page = browser.get("mentors.mentor", id=mentor.id)
     assert "not at all if nobody has said that they met" in page.main.text
+
+
+def test_the_mentor_is_not_asked_how_it_went_once_it_is_settled(browser, mentor, hour):
+    browser.fill("mentors.settle", HELD, id=hour.id)
+    browser.sign_in(mentor.person)
+    assert not browser.get("mentors.report", id=hour.id).select("[name=outcome]")
+    assert "Say how it went" not in browser.get("mentors.session", id=hour.id).main.text
