@@ -226,6 +226,8 @@ class ReportForm(Form):
         description=_("The company never reads this."),
         validators=[TEXT],
     )
+    #: Whether it was sent with a new outcome after that was settled.
+    answers_too_late = False
 
     @classmethod
     def about(cls, session: MentorSession) -> Self:
@@ -238,6 +240,7 @@ class ReportForm(Form):
         }
         form = cls(data=data | {"agreed": session.agreed, "staff_notes": session.staff_notes})
         if is_confirmed(session):
+            form.answers_too_late = form.outcome.data not in {None, data["outcome"]}
             del form.outcome
             if session.reason or {outcome, session.company_said} != {SessionWord.HELD}:
                 del form.minutes

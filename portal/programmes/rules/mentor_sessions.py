@@ -19,6 +19,9 @@ TIME_TO_ANSWER = timedelta(days=60)
 BEGUN = Sentence(N_("This session has already started. Say how it went instead."))
 NOT_YET = Sentence(N_("Say what became of it once it has begun."))
 BOTH_CONFIRMED = Sentence(N_("Both sides have confirmed this already."))
+SETTLED = Sentence(
+    N_("The programme team has said what counts already. Write to them if it is wrong.")
+)
 STAYS = Sentence(
     N_("This session cannot be taken back: it was booked in advance, the company has answered, or"
        " it led to milestones.")
@@ -76,10 +79,12 @@ def relied_on(session: MentorSession, *, now: datetime) -> Sentence | None:
 
 
 def not_reported(session: MentorSession, *, now: datetime) -> Sentence | None:
-    """Say why nothing can be said of a time now: it has not begun, or both sides agree on it."""
+    """Say why nothing can be said of a time now: it has not begun, or its outcome stands."""
     if session.starts_at > now:
         return NOT_YET
-    return BOTH_CONFIRMED if is_confirmed(session) else None
+    if not is_confirmed(session):
+        return None
+    return SETTLED if session.reason else BOTH_CONFIRMED
 
 
 def not_reported_by_both(session: MentorSession, *, now: datetime) -> Sentence | None:

@@ -189,12 +189,20 @@ def report(session: MentorSession, form: ReportForm) -> ResponseReturnValue:
         mentor_reports.report(session, form.absent(), form.session_notes(), actor=actor, now=now)
     else:
         mentor_reports.change_notes(session, form.session_notes(), actor=actor, now=now)
+    flash_saved(session, form)
+    return redirect_to_session(session)
+
+
+def flash_saved(session: MentorSession, form: ReportForm) -> None:
+    """Say that a mentor's report is saved, and what of it came too late."""
     flash(_("Saved."), "good")
     if late := mentor_reports.points_left_out(session, form.session_notes().agreed):
         points = shorten("; ".join(late), 600, placeholder=" …")
         flash(_("Milestones were made meanwhile, so this is not saved: %(points)s", points=points),
               "warning")  # fmt: skip
-    return redirect_to_session(session)
+    if form.answers_too_late:
+        flash(_("Your answer on whether you met is not saved: that was settled meanwhile. Write to"
+                " the programme team if it is wrong."), "warning")  # fmt: skip
 
 
 @bp.post("/sessions/<uuid:id>/<any(held, mentor, company):outcome>")

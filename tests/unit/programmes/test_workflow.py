@@ -311,6 +311,7 @@ def a_thing(state, **more):
         "mentor_confirmed_at": None,
         "company_confirmed_at": None,
         "is_disputed": False,
+        "reason": "",
         "mentor_said": None,
         "company_said": None,
         "planned_at": None,

@@ -74,3 +74,20 @@ def test_the_mentor_is_not_asked_how_it_went_once_it_is_settled(browser, mentor,
     browser.sign_in(mentor.person)
     assert not browser.get("mentors.report", id=hour.id).select("[name=outcome]")
     assert "Say how it went" not in browser.get("mentors.session", id=hour.id).main.text
+
+
+def test_a_mentor_who_answers_too_late_reads_so_and_keeps_the_notes(browser, mentor, hour):
+    browser.fill("mentors.settle", HELD, id=hour.id)
+    browser.sign_in(mentor.person)
+    browser.send("mentors.report", {"outcome": "company", "notes": "I waited."}, id=hour.id)
+    assert "whether you met is not saved" in browser.get("mentors.session", id=hour.id).text
+    assert (hour.state, hour.notes) == (SessionState.HELD, "I waited.")
+    browser.fill("mentors.report", {"notes": "I waited long."}, id=hour.id)
+    assert "not saved" not in browser.get("mentors.session", id=hour.id).text
+
+
+def test_a_company_that_answers_too_late_reads_who_settled_it(browser, founder, hour):
+    browser.fill("mentors.settle", HELD, id=hour.id)
+    browser.sign_in(founder)
+    page = browser.send("mentors.confirm", id=hour.id, outcome="mentor", expect=409)
+    assert "team has said what counts" in page.text
