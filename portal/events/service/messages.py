@@ -14,11 +14,12 @@ from portal.events.mails import delegates as letters
 from portal.events.queries.delegates import is_blocked, is_given_up
 from portal.events.service.events import require_staff
 from portal.extensions import db
-from portal.models import Actor, Delegate, Event, Person, Registration, Reminder
+from portal.models import Actor, Delegate, Event, Person, Registration
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.locks import lock
+from portal.platform.reminders import claim_first_sending
 
 #: The most letters that one message may send.
 MOST = 200
@@ -62,7 +63,7 @@ def message_delegates(
     lock(event)
     key = uuid5(event.id, repr((today(now=now), subject, text, [each.id for each in delegates])))
     unreached = claim_readers(key, delegates, now=now)
-    number = sum(map(is_written_to, unreached))
+    number = len(unreached)
     if not number:  # a second click
         return sum(map(is_written_to, delegates))
     about = About(note=subject, internal=True, details={"people": number})
@@ -74,15 +75,9 @@ def message_delegates(
 def claim_readers(key: UUID, delegates: Sequence[Delegate], *, now: datetime) -> Sequence[Delegate]:
     """Return the places whose holder has not had a message, and note who gets it now."""
     places = {uuid5(key, f"{each.id} {each.email}"): each for each in delegates}
-    noted = select(Reminder.subject_id).where(Reminder.subject_id.in_(list(places)))
-    sent = set(db.session.scalars(noted))
-    unreached = {id: each for id, each in places.items() if id not in sent}
-    db.session.add_all(
-        Reminder(subject_id=id, rule=SENT, sent_at=now)
-        for id, each in unreached.items()
-        if is_written_to(each)
-    )
-    return list(unreached.values())
+    readers = (id for id, each in places.items() if is_written_to(each))
+    new = claim_first_sending(key, readers, rule=SENT, now=now)
+    return [each for id, each in places.items() if id in new]
 
 
 def is_written_to(delegate: Delegate) -> bool:
@@ -105,10 +100,7 @@ def queue_letters(
     """
     words = {"subject": subject, "text": text}
     mail.queue(
-        *(
-            letters.message(each, **words, writer=actor)
-            for each in filter(is_written_to, delegates)
-        ),
+        *(letters.message(each, **words, writer=actor) for each in delegates),
         *(
             letters.message_copy(event, coordinator, names, **words, writer=actor)
             for coordinator, names in delegates_by_coordinator(delegates, among=among).items()
@@ -125,7 +117,7 @@ def delegates_by_coordinator(
     """
     read_it = {key for each in (*delegates, *among) for key in (each.email, each.person_id)}
     names: dict[Person, list[str]] = {}
-    for delegate in filter(is_written_to, delegates):
+    for delegate in delegates:
         by = delegate.registration.registered_by
         if by and read_it.isdisjoint((by.email, by.id)) and delegate.registration.coordinates_still:
             names.setdefault(by, []).append(delegate.name)

@@ -5,15 +5,13 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID, uuid5
 
-from sqlalchemy import select
-
 from portal.core.errors import NotAllowed, Refused
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.extensions import db
-from portal.models import Actor, Cohort, Participation, Person, Reminder
+from portal.models import Actor, Cohort, Participation, Person
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
+from portal.platform.reminders import claim_first_sending
 from portal.programmes import policy
 from portal.programmes.audit_actions import CohortAction
 from portal.programmes.mails import cohort_letters as letters
@@ -67,8 +65,6 @@ def write_to_companies(
 
 def claim_readers(key: UUID, people: Readers, *, now: datetime) -> Readers:
     """Return, by company, who has not had a letter yet, and note that they get it now."""
-    sent = set(db.session.scalars(select(Reminder.rule).filter_by(subject_id=key)))
-    new = {id: [p for p in ours if f"{SENT}:{p.id}" not in sent] for id, ours in people.items()}
-    rules = {f"{SENT}:{person.id}" for ours in new.values() for person in ours}
-    db.session.add_all(Reminder(subject_id=key, rule=rule, sent_at=now) for rule in rules)
-    return new
+    readers = (person.id for ours in people.values() for person in ours)
+    new = claim_first_sending(key, readers, rule=SENT, now=now)
+    return {id: [person for person in ours if person.id in new] for id, ours in people.items()}

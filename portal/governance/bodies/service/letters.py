@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from uuid import UUID, uuid5
 
-from sqlalchemy import delete, select
+from sqlalchemy import delete
 
 from portal.core.errors import NotAllowed, Refused
 from portal.core.wording import N_, Sentence
@@ -16,6 +16,7 @@ from portal.governance.bodies.service.bodies import require_present
 from portal.models import Actor, Body, Person, Reminder
 from portal.platform import audit, mail
 from portal.platform.audit import About
+from portal.platform.reminders import claim_first_sending
 
 NOBODY = Sentence(N_("Nobody sits here yet who can be written to."))
 #: The reminder rule that records a sent letter.
@@ -53,9 +54,5 @@ def claim_readers(key: UUID, people: Sequence[Person], *, now: datetime) -> Sequ
     """Return who has not had a letter lately, and note that they get it now."""
     is_old = Reminder.sent_at < now - SENT_AGAIN
     db.session.execute(delete(Reminder).where(Reminder.subject_id == key, is_old))
-    sent = set(db.session.scalars(select(Reminder.rule).filter_by(subject_id=key)))
-    new = [each for each in people if f"{SENT}:{each.id}" not in sent]
-    db.session.add_all(
-        Reminder(subject_id=key, rule=f"{SENT}:{each.id}", sent_at=now) for each in new
-    )
-    return new
+    new = claim_first_sending(key, (each.id for each in people), rule=SENT, now=now)
+    return [each for each in people if each.id in new]
