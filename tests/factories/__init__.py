@@ -3,7 +3,6 @@
 from tests.factories.aid import AidEntry, AidHistory, AidScheme, ControlLink
 from tests.factories.ballots import Ballot, BallotOption, ballot, voting_member
 from tests.factories.base import days, filling
-from tests.factories.belonging import Benefit, FormerSuspension, MembershipTerms
 from tests.factories.cohorts import (
     Attendance,
     CohortSession,
@@ -90,6 +89,7 @@ from tests.factories.members import (
     colleague,
     staff,
 )
+from tests.factories.memberships import Benefit, FormerSuspension, MembershipTerms
 from tests.factories.news import Article, ArticleRevision, ArticleSlug, NewsFeed, article, story
 from tests.factories.platform import Cluster, Page, PageRevision, StoredFile, set_up
 from tests.factories.programmes import (

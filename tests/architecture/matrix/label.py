@@ -4,7 +4,7 @@ from hashlib import sha256
 
 from tests.architecture.matrix import To
 
-# The columns are those of `belonging`.
+# The columns are those of `memberships`.
 TABLE = """
 #                                      s nu mra f PMEDB i
 GET  label.index                       - xx xxx x x.xx. x

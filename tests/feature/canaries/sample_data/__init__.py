@@ -12,8 +12,8 @@ from portal.search.index import rebuild
 from tests import factories as make
 from tests.factories.base import days
 from tests.factories.members import LONG_AGO
-from tests.feature.canaries.sample_data.belonging import Belonging
 from tests.feature.canaries.sample_data.events import Events
+from tests.feature.canaries.sample_data.memberships import Memberships
 from tests.feature.canaries.sample_data.news import News
 from tests.feature.canaries.sample_data.programmes import Programmes
 from tests.feature.canaries.words import text
@@ -30,7 +30,7 @@ def build(app: Flask) -> dict[str, Any]:
     return everybody
 
 
-class World(News, Events, Programmes, Belonging):
+class World(News, Events, Programmes, Memberships):
     """Makes it all, room by room."""
 
     def __init__(self, session: Session) -> None:
@@ -44,7 +44,7 @@ class World(News, Events, Programmes, Belonging):
         self.programmes()
         self.applications()
         self.decisions()
-        self.belonging()
+        self.memberships()
         self.platform()
         self.feeds()
 

@@ -26,10 +26,10 @@ from tests.feature.canaries.sample_data.people import People
 from tests.feature.canaries.words import text, word
 
 
-class Belonging(People):
+class Memberships(People):
     """What is asked, answered and kept about members, their people and their ways in."""
 
-    def belonging(self) -> None:
+    def memberships(self) -> None:
         """Make all of it."""
         self.joining()
         self.membership_of_gold()
