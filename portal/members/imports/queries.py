@@ -208,6 +208,7 @@ def organisation_of(person: Person) -> Organisation:
 
 def select_to_confirm(person_id: UUID) -> TaskQuery:
     """Select the lists with a first confirmation; one's own only if they no longer take two."""
+    # The two databases share no operator for what a JSON list contains.
     is_listed = cast(MemberImport.kinds, String).contains('"' + MembershipTier.code + '"')
     takes_two = or_(
         exists().where(JoiningTerms.two_approve),
