@@ -233,6 +233,8 @@ MENTOR_SESSION: Workflow[MentorSession, Actor] = Workflow(
          may=policy.portal_or_hosts),
     Move(name="cancel", label=N_("Cancel this time"), sources=(H.BOOKED,), target=H.CANCELLED,
          may=policy.portal_or_arranges, unless=session_rules.already_begun),
+    Move(name="call_off", label=N_("It was called off"), sources=(H.BOOKED,), target=H.CANCELLED,
+         may=policy.resolves_dispute, unless=session_rules.not_reported_by_both),
     Move(name="take_back", label=N_("Take back"), sources=(H.HELD, H.MISSED), target=H.CANCELLED,
          may=policy.takes_back_report, unless=session_rules.relied_on),
     Move(name="hold", label=N_("It took place"), sources=(H.BOOKED, H.HELD, H.MISSED),

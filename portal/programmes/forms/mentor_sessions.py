@@ -185,7 +185,8 @@ class CancelSessionForm(BlankForm):
         """Ask the mentor whether the time stays open; what a company gives back does."""
         session: MentorSession = subjects[0]
         form = cls()
-        if not session.can_reopen or not policy.hosts(current_actor(), session):
+        has_begun = session.starts_at <= request_time()
+        if has_begun or not session.can_reopen or not policy.hosts(current_actor(), session):
             del form.reopen
         return form
 

@@ -29,7 +29,13 @@ from portal.programmes.mails import mentor_sessions as letters
 from portal.programmes.queries import mentor_sessions as queries
 from portal.programmes.queries.mentor_people import people_of_company, people_of_session
 from portal.programmes.queries.organisations import lock_organisation
-from portal.programmes.rules.mentor_sessions import MOST_AT_ONCE, OfficeHours, overlaps
+from portal.programmes.rules.mentor_sessions import (
+    MOST_AT_ONCE,
+    OfficeHours,
+    already_begun,
+    not_reported_by_both,
+    overlaps,
+)
 from portal.programmes.service.locks import require_in_cohort
 from portal.programmes.service.permissions import require
 from portal.programmes.workflow import MENTOR_SESSION
@@ -268,16 +274,18 @@ def cancel(
 ) -> None:
     """Cancel a booked time. The row stays; another company can book the time if it is `reopen`.
 
-    Nobody is written to about a time that was written down afterwards, by mistake.
+    Nobody is written to about a time that has passed.
     """
     lock(session.mentor)
     lock(session)
-    MENTOR_SESSION.make(cancelling_move(session), session, actor=actor, now=now)
+    ending = "call_off" if can_call_off(session, actor=actor, now=now) else cancelling_move(session)
+    MENTOR_SESSION.make(ending, session, actor=actor, now=now)
     session.absent = session.mentor_said = session.mentor_confirmed_at = None
-    if session.starts_at <= now:  # it may have been about another company
+    if session.starts_at <= now and ending != "call_off":  # it may have been about another company
         session.topic = session.notes = session.agreed = session.staff_notes = ""
     session.reason, session.changed_at = reason, now
-    if reopen and not session.mentor.is_away(local_day(session.starts_at)):
+    is_away = session.mentor.is_away(local_day(session.starts_at))
+    if reopen and session.starts_at > now and not is_away:
         when = Appointment(
             starts_at=session.starts_at, minutes=session.minutes, place=session.place
         )
@@ -285,6 +293,12 @@ def cancel(
     record(MentorAction.CANCELLED, session, actor=actor, now=now)
     if session.starts_at > now:
         mail.queue(*letters.cancellation_notice(session, people_of_session(session, now=now)))
+
+
+def can_call_off(session: MentorSession, *, actor: Actor, now: datetime) -> bool:
+    """Tell whether somebody may cancel a time booked in advance that neither side has reported."""
+    is_overdue = already_begun(session, now=now) and not not_reported_by_both(session, now=now)
+    return bool(is_overdue) and MENTOR_SESSION.offers("call_off", session, actor=actor)
 
 
 def cancelling_move(session: MentorSession) -> str:

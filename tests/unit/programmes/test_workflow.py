@@ -268,6 +268,7 @@ LIVES = {
             ("free", "book"): ("member", "booked"),
             ("free", "remove"): ("team", "cancelled"),
             ("booked", "cancel"): ("member", "cancelled"),
+            ("booked", "call_off"): ("team", "cancelled"),
             ("held", "take_back"): ("team", "cancelled"),
             ("missed", "take_back"): ("team", "cancelled"),
             ("booked", "hold"): ("member", "held"),
@@ -283,7 +284,8 @@ LIVES = {
             ("held", "discount"): ("team", "missed"),
             ("missed", "discount"): ("team", "missed"),
         },
-        {"hold": BEGUN, "miss": BEGUN, "count": DISPUTED, "discount": DISPUTED},
+        {"hold": BEGUN, "miss": BEGUN, "count": DISPUTED, "discount": DISPUTED,
+         "call_off": DISPUTED},
     ),
 }
 

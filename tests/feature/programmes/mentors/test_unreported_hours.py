@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import AuditEvent, SessionState
+from portal.models import AuditEvent, MentorSession, SessionState
 from tests.factories import days
 from tests.feature.programmes.report_data import made
 from tests.feature.programmes.test_funder_reports import numbers
@@ -91,3 +91,22 @@ def test_a_company_that_answers_too_late_reads_who_settled_it(browser, founder, 
     browser.sign_in(founder)
     page = browser.send("mentors.confirm", id=hour.id, outcome="mentor", expect=409)
     assert "team has said what counts" in page.text
+
+
+def test_one_that_was_called_off_blames_nobody_and_opens_no_time(browser, session, mentor, hour):
+    hour.is_office_hour, hour.topic = True, "Pricing"
+    assert "It was called off" in browser.get("mentors.session", id=hour.id).main.text
+    assert not browser.get("mentors.cancel", id=hour.id).select("[name=reopen]")
+    browser.fill("mentors.cancel", {"reason": "Snow."}, id=hour.id)
+    assert (hour.state, hour.absent, hour.topic) == (SessionState.CANCELLED, None, "Pricing")
+    assert session.scalars(select(MentorSession)).all() == [hour]
+    assert not browser.get("mentors.mentor", id=mentor.id).select("#unsettled")
+
+
+def test_only_staff_call_it_off_and_not_early(browser, team, mentor, founder, hour):
+    for person, began in [(mentor.person, -61), (founder, -61), (team, -59)]:
+        hour.starts_at = days(began)
+        browser.sign_in(person)
+        assert "It was called off" not in browser.get("mentors.session", id=hour.id).main.text
+        browser.send("mentors.cancel", id=hour.id, expect=409)
+        assert hour.state is SessionState.BOOKED
