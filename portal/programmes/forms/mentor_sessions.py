@@ -24,7 +24,7 @@ from portal.programmes.rules.mentor_sessions import (
     agreed_points,
     is_confirmed,
 )
-from portal.programmes.service.mentor_reports import Notes, fingerprint
+from portal.programmes.service.mentor_reports import Notes, fingerprint, reports_fingerprint
 from portal.programmes.service.mentor_sessions import Appointment
 from portal.web.forms.choices import as_id
 from portal.web.forms.fields import Between, DayField, Label, MaxLength, Prose, Trimmed
@@ -272,6 +272,7 @@ class ReportForm(Form):
 class DisputeForm(Edited, BlankForm):
     """Which outcome and length count, whatever a mentor and a company have reported."""
 
+    seen = SeenFingerprint()
     counts = RadioField(
         _("What counts?"),
         choices=[SelectChoice(word.value, _(word.label)) for word in SessionWord],
@@ -283,6 +284,13 @@ class DisputeForm(Edited, BlankForm):
         description=_("Both sides read it."),
         validators=[InputRequired(_("Say why.")), TEXT],
     )
+
+    @classmethod
+    def about(cls, *subjects: MentorSession, **_kwargs: object) -> Self:
+        """Remember which reports stand on the page."""
+        form: Self = super().about(*subjects)
+        form.seen.current = reports_fingerprint(subjects[0])
+        return form
 
 
 class PlanAgreedForm(Form):

@@ -32,6 +32,7 @@ OTHER_LENGTH = N_(
     " answer."
 )
 REWORDED = Sentence(N_("What was agreed has changed since you opened this page. Read it again."))
+REPORTED_SINCE = Sentence(N_("One side has answered since you opened this page. Read it again."))
 NOTHING_AGREED = Sentence(N_("Nothing was agreed that could become a milestone."))
 
 
@@ -107,6 +108,7 @@ def resolve_dispute(
     reason: str,
     minutes: int | None = None,
     version: int | None = None,
+    seen: str | None = None,
     actor: Actor,
     now: datetime,
 ) -> None:
@@ -120,12 +122,19 @@ def resolve_dispute(
         if version is not None:
             theirs = {"counts": decided.value, "reason": session.reason, "minutes": session.minutes}
             require_version(session, version, theirs=theirs)
+    if seen and seen != reports_fingerprint(session):
+        raise Mistake("seen", REPORTED_SINCE)
     make("discount" if counts.absent else "count", session, counts, actor=actor, now=now)
     session.reason, session.minutes = reason, minutes
     session.mentor_confirmed_at = session.mentor_confirmed_at or now
     session.company_confirmed_at = session.company_confirmed_at or now
     record(MentorAction.SETTLED, session, actor=actor, now=now)
     mail.queue(*letters.dispute_result(session, people_of_session(session, now=now)))
+
+
+def reports_fingerprint(session: MentorSession) -> str:
+    """Return a short hash of what both sides report, to detect changes since a page was read."""
+    return short_hash(session.mentor_said, session.company_said, session.minutes)
 
 
 def change_notes(session: MentorSession, notes: Notes, *, actor: Actor, now: datetime) -> None:

@@ -229,7 +229,7 @@ def settle(session: MentorSession, form: DisputeForm) -> ResponseReturnValue:
     version, actor, now = form.edited_version.data, current_actor(), request_time()
     mentor_reports.resolve_dispute(
         session, counts, reason=reason, minutes=form.minutes.data, version=version,
-        actor=actor, now=now,
+        seen=form.seen.data, actor=actor, now=now,
     )  # fmt: skip
     flash_told_of_session(session, _("Saved. Both sides are told."))
     return redirect_to_session(session)

@@ -7,6 +7,7 @@ from portal.models import AuditEvent, MentorSession, SessionState
 from tests.factories import days
 from tests.feature.programmes.report_data import made
 from tests.feature.programmes.test_funder_reports import numbers
+from tests.support.browser import data_to_submit
 
 HELD = {"counts": "held", "reason": "We phoned."}
 
@@ -110,3 +111,14 @@ def test_only_staff_call_it_off_and_not_early(browser, team, mentor, founder, ho
         assert "It was called off" not in browser.get("mentors.session", id=hour.id).main.text
         browser.send("mentors.cancel", id=hour.id, expect=409)
         assert hour.state is SessionState.BOOKED
+
+
+def test_staff_read_an_answer_that_came_while_they_wrote(browser, another_browser, mentor, hour):
+    opened = data_to_submit(browser.get("mentors.settle", id=hour.id).select_one("main form"))
+    another_browser.sign_in(mentor.person)
+    another_browser.fill("mentors.report", {"outcome": "company"}, id=hour.id)
+    page = browser.send("mentors.settle", opened | HELD, id=hour.id, expect=422)
+    assert "has answered since" in page.main.text
+    assert hour.state is SessionState.MISSED
+    browser.send("mentors.settle", data_to_submit(page.select_one("main form")), id=hour.id)
+    assert (hour.state, hour.reason) == (SessionState.HELD, "We phoned.")
