@@ -5,6 +5,7 @@ from datetime import datetime
 
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
+from portal.governance.votes import policy
 from portal.governance.votes.presentation import name_option
 from portal.governance.votes.queries import electorate
 from portal.governance.votes.queries.ballots import secret_ballots
@@ -13,6 +14,7 @@ from portal.governance.votes.rules import ballots as rules
 from portal.governance.votes.rules.results import Turnout
 from portal.models import Actor, Ballot, BallotKind, BallotState, BodyMeeting
 from portal.platform import cluster, language
+from portal.platform.approvals import still_counts
 from portal.platform.documents import write_pdf
 from portal.platform.language import localized_text, translate, translate_sentence
 from portal.web.paragraphs import read_paragraphs
@@ -31,6 +33,8 @@ def write_protocol(ballot: Ballot, *, now: datetime) -> bytes:
     result = read_result(ballot, turnout) if is_counted else None
     if result is None:
         raise Refused(NOT_COUNTED)
+    first_id = ballot.first_certified_by_id
+    is_signed = ballot.certified_at or still_counts(first_id, policy.certifies, ballot, now=now)
     profile = cluster.profile()
     content = {
         "sender": profile.name if profile else "",
@@ -41,7 +45,7 @@ def write_protocol(ballot: Ballot, *, now: datetime) -> bytes:
         "parts": [result_part(ballot, result, turnout), *voters_part(ballot)],
         "columns": [translate(N_("What")), translate(N_("Value"))],
         "method": translate(N_("Certified by")),
-        "gaps": list(certifiers(ballot)),
+        "gaps": list(certifiers(ballot)) if is_signed else [translate(N_("Nobody yet"))],
     }
     title = translate(N_("Protocol: %(title)s"), title=localized_text(ballot, "title"))
     return write_pdf("report", title, content, at=ballot.certified_at or now)
@@ -141,8 +145,6 @@ def certifiers(ballot: Ballot) -> Iterator[str]:
         (ballot.first_certified_by, ballot.first_certified_at),
         (ballot.certified_by, ballot.certified_at),
     )
-    if not any(person for person, _at in signed):
-        yield translate(N_("Nobody yet"))
     for person, at in signed:
         if person and at:
             yield translate_sentence(

@@ -120,3 +120,22 @@ def test_the_page_names_no_first_certifier_who_counts_no_more(browser, make):
     page = browser.get("governance.ballot", id=ballot.id)
     assert "Ada may not decide about this any more" in page.text
     assert "Bo has certified" in page.main.text
+
+
+@pytest.mark.parametrize(("names", "named"), [(["Ada"], ["Nobody yet"]), (["Ada", "Bo"],) * 2])
+def test_it_names_a_blocked_first_certifier_only_once_two_have_certified(
+    browser, make, monkeypatch, names, named
+):
+    make.voting_member()
+    ballot, people = make.ballot(), [make.staff("membership", name=name) for name in names]
+    ballot.closes_at = days(-0.01)
+    for person in people:
+        browser.sign_in(person)
+        browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
+    printed = []
+    monkeypatch.setattr(protocols, "write_pdf", lambda *given, at: printed.append(given[2]) or b"")
+    browser.sign_in(make.staff("administrator"))
+    browser.get("governance.protocol_document", id=ballot.id)
+    browser.press("members.staff_person", "Block", id=people[0].id)
+    browser.get("governance.protocol_document", id=ballot.id)
+    assert [[line.partition(",")[0] for line in each["gaps"]] for each in printed] == [names, named]

@@ -378,3 +378,20 @@ def test_it_is_back_on_the_desk_of_the_first_once_one_decides(
     browser.fill("members.decided_by_two", {"kinds": [gold.code] if still_two else []})
     assert bool(browser.get("site.desk").select(f"a[href$='{wish.id}']")) is not still_two
     assert ("one of two" in browser.get("members.tier_requests").main.text) is still_two
+
+
+@pytest.mark.parametrize("granted", [False, True])
+def test_a_blocked_first_approver_is_not_named_while_it_waits(
+    browser, make, member, request_tier, gold, granted
+):
+    gold.two_approve = True
+    wish, first = request_tier(member(YEAR)), make.staff("membership")
+    browser.sign_in(first)
+    browser.fill("members.tier_request", {}, id=wish.id)
+    browser.sign_in(make.staff("administrator"))
+    assert "First approval" in browser.get("members.tier_request", id=wish.id).main.text
+    if granted:
+        browser.fill("members.tier_request", {}, id=wish.id)
+    browser.press("members.staff_person", "Block", id=first.id)
+    page = browser.get("members.tier_request", id=wish.id)
+    assert ("First approval" in page.main.text) is granted
