@@ -65,7 +65,7 @@ def flash_new(seat: BodySeat, *, handed_on: bool = False) -> None:
         said = _("%(name)s has a seat, and gets a letter about it.", name=name)
         flash_people_told([seat.person.email], said)
     for given_up in service.describe_given_up(seat, handed_on=handed_on):
-        flash(translate_sentence(given_up), "info")
+        flash(translate_sentence(given_up), "warning")
 
 
 @bp.post("/boards/seats/<uuid:id>/end")

@@ -122,3 +122,13 @@ def test_a_deputy_goes_from_a_withdrawn_term_to_the_one_in_its_place(
     chair = seats(session, person=person)[-1]
     [later] = seats(session, person=deputy.person, ends_at=None)
     assert later.deputy_of == (chair if case == "own term" else withdrawn)
+
+
+def test_a_seat_that_is_given_up_is_shown_as_a_warning(office, make, group):
+    seat = make.BodySeat(body=group)
+    answers = {"email": seat.person.email, "role": "chair", "ends_on": f"{days(30):%F}"}
+    office.fill("governance.appoint", answers, slug=group.slug)
+    page = office.get("governance.body", slug=group.slug)
+    warnings = " ".join(each.text for each in page.select(".banner--wait"))
+    assert "leaves the earlier one" in warnings
+    assert "The earlier seat does not come back" in warnings
