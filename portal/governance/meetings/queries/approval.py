@@ -182,6 +182,15 @@ def is_disputed(meeting: BodyMeeting) -> bool:
     return db.session.scalar(query) is not None
 
 
+def is_approved_by_any(meeting: BodyMeeting) -> bool:
+    """Tell whether anybody, or any member, has approved the minutes that were sent last."""
+    approvals = (
+        exists().where(answer.meeting_id == meeting.id, answer.approved_number.is_not(None))
+        for answer in (MeetingAttendance, MemberAttendance)
+    )
+    return bool(db.session.scalar(select(or_(*approvals))))
+
+
 def approved_without_counts() -> Sequence[UUID]:
     """Return the meetings whose minutes were sent before counts were stored with them."""
     query = select(BodyMeeting.id).where(

@@ -367,12 +367,19 @@ def ask_correction(meeting: BodyMeeting, text: str, *, actor: Actor, now: dateti
     mail.queue(*letters.correction_asked(meeting, leaders, text=text, by=actor, now=now))
 
 
+def is_reading_over(minutes: MeetingMinutes, *, waits: bool, now: datetime) -> bool:
+    """Tell whether the week to read minutes is over, or some approved and the rest have left."""
+    if minutes.created_at + rules.SILENCE <= now:
+        return True
+    return not waits and approval.is_approved_by_any(minutes.meeting)
+
+
 def close_approval(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> None:
-    """Approve the minutes by default once everybody has had a week to read them."""
+    """Approve the minutes by default after a week, or once they wait for nobody any more."""
     lock(meeting)
-    until = present(latest_minutes(meeting)).created_at + rules.SILENCE
-    if until > now:
-        raise Refused(Sentence(rules.WAIT, {"day": until}))
+    minutes = present(latest_minutes(meeting))
+    if not is_reading_over(minutes, waits=is_waited_for(meeting, now=now), now=now):
+        raise Refused(Sentence(rules.WAIT, {"day": minutes.created_at + rules.SILENCE}))
     if approval.is_disputed(meeting):
         raise Refused(CORRECT_FIRST)
     MEETING.make("settle", meeting, actor=actor, now=now)

@@ -106,7 +106,7 @@ def minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     waiting = service.pending_approvers(meeting, there, now=now) if minuted else ()
     came = [row for row in there if row.seat.person_id == actor.id and row.was_there]
     may_approve = any(map(rules.can_still_approve, came)) or members.approves
-    answers = minuted and policy.approves(actor, meeting)
+    answers, waits = minuted and policy.approves(actor, meeting), bool(waiting or members.waiting)
     return render_template(
         "governance/meetings/minutes.html",
         meeting=meeting, read=read, members=members,
@@ -115,17 +115,21 @@ def minutes(meeting: BodyMeeting) -> ResponseReturnValue:
         approves=may_approve and answers,
         corrects=(may_approve or bool(came)) and answers,
         moves={move.name for move in MEETING.open_to(meeting, actor=actor)},
-        settled=is_undisputed(read, members.disputing, now=now),
+        settled=minuted and is_undisputed(read, members.disputing, waits=waits, now=now),
         panels=of_meeting(meeting, actor=actor, now=now),
     )  # fmt: skip
 
 
 def is_undisputed(
-    read: queries.ReadableMinutes, disputing: Sequence[MemberAttendance], *, now: datetime
+    read: queries.ReadableMinutes,
+    disputing: Sequence[MemberAttendance],
+    *,
+    waits: bool = True,
+    now: datetime,
 ) -> bool:
-    """Tell whether the week to read the minutes is over, and nobody asks for a correction."""
+    """Tell whether the time to read the minutes is over, and nobody asks for a correction."""
     is_disputed = disputing or any(row.correction for row in read.attendances)
-    return read.minutes.created_at + rules.SILENCE <= now and not is_disputed
+    return not is_disputed and service.is_reading_over(read.minutes, waits=waits, now=now)
 
 
 def corrections(

@@ -478,3 +478,14 @@ def test_who_has_left_finds_the_minutes_on_their_desk(browser, session, sent, ev
     assert "Approve the minutes" in browser.get("site.desk").text
     browser.press("governance.minutes", "Approve the minutes", id=sent.id)
     assert "Approve the minutes" not in browser.get("site.desk").text
+
+
+def test_the_approval_can_be_closed_once_the_last_silent_one_left(browser, session, sent, people):
+    kari, per, eva = people
+    for person in (per, kari):
+        approve(browser, person, sent)
+    assert "Close the approval" not in browser.get("governance.minutes", id=sent.id).text
+    browser.send("governance.settle_minutes", id=sent.id, expect=409)
+    leave(session, sent, eva)
+    browser.press("governance.minutes", "Close the approval", id=sent.id)
+    assert sent.state is BodyMeetingState.APPROVED
