@@ -425,3 +425,11 @@ def test_a_period_by_hand_follows_the_year_of_its_kind(
     assert (
         browser.get("members.renew", slug=company.slug).select_one("#to_on")["value"] == second_end
     )
+
+
+def test_the_list_of_exclusions_says_what_each_day_is(browser, make, member):
+    slug = member(YEAR).organisation.slug
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.exclude", {"reason": "Broke the statutes."}, slug=slug)
+    page = browser.get("members.exclusions_list")
+    assert page.select_one(".rows .when").text.startswith("Proposed 10")
