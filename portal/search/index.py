@@ -57,7 +57,7 @@ def followed_ids(source: Source, row: Any) -> set[UUID]:
 
 def forget_changes(session: Session, rolled_back: SessionTransaction) -> None:
     """Forget changes that were taken back; what came before a savepoint still stands."""
-    if not rolled_back.nested:
+    if rolled_back.parent is None:  # a flush that fails inside a savepoint is not `nested`
         session.info.pop(CHANGED, None)
 
 

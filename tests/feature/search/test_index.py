@@ -2,6 +2,7 @@
 
 import pytest
 from sqlalchemy import delete, func, select, text
+from sqlalchemy.exc import IntegrityError
 
 from portal.extensions import db
 from portal.models import Affiliation, Organisation, Page, Person, SearchDocument
@@ -63,6 +64,20 @@ def test_what_came_before_a_savepoint_is_kept_when_that_is_taken_back(
             raise RuntimeError
     assert find("candles") == {"Organisations": ["Berg"]}
     assert find("lamps") == {"Organisations": ["Dal"]}
+
+
+def test_what_came_before_a_savepoint_is_kept_when_the_database_refuses_that(
+    app, find, index, make_listed
+):
+    make_listed(display_name="Berg", standfirst="We make lamps.")
+    make_listed(display_name="Dal", standfirst="We make lamps.")
+    index()
+    with app.app_context(), transaction():
+        berg, dal = db.session.scalars(select(Organisation).order_by(Organisation.name_key))
+        berg.standfirst = "We make candles."
+        with pytest.raises(IntegrityError), db.session.begin_nested():
+            dal.slug = berg.slug
+    assert find("candles") == {"Organisations": ["Berg"]}
 
 
 def test_colleagues_are_found_under_their_new_name_until_they_leave(
