@@ -123,6 +123,11 @@ def test_a_number_that_is_here_leads_to_asking(browser, session, make, founder, 
     assert session.scalar(select(func.count()).select_from(Organisation)) == 1
 
 
+def test_a_norwegian_number_is_in_norway_whatever_the_address_says(browser, session, founder):
+    send(browser, "/organisations/new/details?kind=norwegian&number=923609016&country=SE", FACTS)
+    assert session.scalars(select(Organisation.country)).all() == ["NO"]
+
+
 @pytest.mark.parametrize("ended", [RequestState.DECLINED, RequestState.WITHDRAWN])
 def test_whose_request_has_ended_can_ask_to_join_again(browser, session, make, founder, ended):
     there = make.Organisation(number_kind=NumberKind.NORWEGIAN, number="923609016")

@@ -114,6 +114,8 @@ class RegisterForm(FactsFields, Form):
             kind = NumberKind.NONE
         country = request.args.get("country", "NO").upper()
         country_code = country if len(country) == 2 and country.isalpha() else "NO"
+        if kind is NumberKind.NORWEGIAN:
+            country_code = organisations_rules.NORWAY
         number = organisations_rules.tidy_number(kind, request.args.get("number", ""))
         return organisations_service.Registration(
             number_kind=kind, number=number, country=country_code
