@@ -5,7 +5,18 @@ from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
 from portal.core.wording import N_, InZone, Sentence
-from portal.models import Application, ApplicationState, Call, CallPhase, CallStage, CallState
+from portal.models import (
+    Application,
+    ApplicationState,
+    Call,
+    CallPhase,
+    CallStage,
+    CallState,
+    Criterion,
+    FormVersion,
+)
+from portal.platform.versions import short_hash
+from portal.programmes.rules import questions
 
 
 def phase(call: Call, *, now: datetime) -> CallPhase:
@@ -158,3 +169,18 @@ def overtakes(stage: CallStage, call: Call, closes_at: datetime) -> bool:
     if stage.answer_on is None or promised_too_early(stage.answer_on, call.closes_at, call.zone):
         return False
     return promised_too_early(stage.answer_on, closes_at, call.zone) is not None
+
+
+def fingerprint(call: Call, criteria: Collection[Criterion], form: FormVersion | None) -> str:
+    """Return a short hash of a call with its terms and questions, to detect later changes."""
+    wording = (
+        call.title_en,
+        call.title_nb,
+        call.summary_en,
+        call.summary_nb,
+        call.text_en,
+        call.text_nb,
+    )
+    dates = call.opens_at.timestamp(), call.closes_at.timestamp(), call.decision_on
+    terms = [(each.id, each.version) for each in criteria]
+    return short_hash(wording, dates, terms, questions.fingerprint(form))

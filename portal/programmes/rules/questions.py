@@ -16,8 +16,10 @@ from portal.models import (
     QuestionKind,
     Section,
 )
+from portal.platform.versions import short_hash
 
 CHOICES = (QuestionKind.SINGLE, QuestionKind.MULTIPLE)
+CHANGED = Sentence(N_("The draft was changed since you opened this page. Read it once more."))
 FEWEST_OPTIONS = 2
 #: More do not fit beside each other.
 MOST_COLUMNS = 6
@@ -171,3 +173,9 @@ def key_for(label: str, taken: Sequence[str]) -> str:
     """Return the permanent key under which answers to a new question are stored."""
     key = slug(label, between="_")[:40].strip("_") or "question"
     return distinct(key, [*taken, key] if key.endswith(FIELD_ENDINGS) else taken, between="_")
+
+
+def fingerprint(form: FormVersion | None) -> str:
+    """Return a short hash of what is asked, to detect changes since a page was read."""
+    parts = [*form.sections, *form.questions] if form else []
+    return short_hash([(part.id, part.version) for part in parts])

@@ -15,6 +15,7 @@ from portal.models import (
     Actor,
     Application,
     Call,
+    CallState,
     Cohort,
     Criterion,
     FormState,
@@ -256,13 +257,21 @@ def require_draft(call: Call) -> None:
         raise Refused(reason)
 
 
-def preview_call(call: Call, *, actor: Actor, now: datetime) -> None:
+def require_unchanged(call: Call, form: FormVersion | None, seen: str | None) -> None:
+    """Refuse a draft that was changed since the page with this fingerprint was opened."""
+    is_draft = call.state is CallState.DRAFT
+    if is_draft and seen and seen != rules.fingerprint(call, queries.criteria(call), form):
+        raise Refused(question_rules.CHANGED)
+
+
+def preview_call(call: Call, *, seen: str | None = None, actor: Actor, now: datetime) -> None:
     """Note that somebody read a call as an applicant will, and found it ready."""
+    require_unchanged(call, question_queries.newest_form(call, actor=actor), seen)
     call.previewed_at = now
     audit.record(ProgrammeAction.CALL_PREVIEWED, call, actor=actor, now=now)
 
 
-def publish_call(call: Call, *, actor: Actor, now: datetime) -> None:
+def publish_call(call: Call, *, seen: str | None = None, actor: Actor, now: datetime) -> None:
     """Make a call public and freeze its questions. Its cohort may be about to end."""
     lock(call)
     if offer_rules.cohort_over(lock_cohort(call.cohort_id)):
@@ -271,6 +280,7 @@ def publish_call(call: Call, *, actor: Actor, now: datetime) -> None:
     lacking = publication_blockers(call, form, now=now)
     if lacking and CALL.offers("publish", call, actor=actor):
         raise Refused(lacking[0])
+    require_unchanged(call, form, seen)
     step = CALL.make("publish", call, actor=actor, now=now)
     call.published_at = now
     if form is not None and form.state is FormState.DRAFT:

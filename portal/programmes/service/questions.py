@@ -221,7 +221,7 @@ def draft_form(call: Call, *, actor: Actor, now: datetime) -> FormVersion:
     return form
 
 
-def publish_form(call: Call, *, actor: Actor, now: datetime) -> None:
+def publish_form(call: Call, *, seen: str | None = None, actor: Actor, now: datetime) -> None:
     """Put a new version in the place of the published one. What was sent stays on its own."""
     lock(call)
     form = queries.newest_form(call, actor=actor)
@@ -231,6 +231,8 @@ def publish_form(call: Call, *, actor: Actor, now: datetime) -> None:
         raise Refused(ONLY_DRAFT)
     if reason := rules.call_closed(call, now=now) or rules.nothing_asked(form.sections):
         raise Refused(reason)
+    if seen and seen != rules.fingerprint(form):
+        raise Refused(rules.CHANGED)
     former = queries.newest_form(call, actor=actor, published=True)
     if former is not None:
         FORM.make("retire", former, actor=actor, now=now)

@@ -155,7 +155,9 @@ def lower_criterion(criterion: Criterion) -> ResponseReturnValue:
 def preview(subject: CallPreview, form: Form) -> ResponseReturnValue:
     """Show a call and its questions as an applicant will see them, and note that it is right."""
     if form.accepted:
-        service.preview_call(subject.call, actor=current_actor(), now=request_time())
+        service.preview_call(
+            subject.call, seen=request.form.get("seen"), actor=current_actor(), now=request_time()
+        )
         flash(_("Noted: the preview is right."), "good")
         return redirect(url_for(".manage_call", id=subject.call.id))
     return preview_page(subject, PreviewForm.about(subject))
@@ -170,11 +172,13 @@ def try_questions(subject: CallPreview, form: PreviewForm) -> ResponseReturnValu
 
 def preview_page(subject: CallPreview, form: PreviewForm) -> ResponseReturnValue:
     """Show a call with its questions, and what was answered to try them."""
+    criteria = queries.criteria(subject.call)
     return form.page(
         "programmes/calls/preview.html",
         call=subject.call,
         contact=programme_queries.contact_of(subject.call, now=request_time()),
-        criteria=queries.criteria(subject.call),
+        criteria=criteria,
+        fingerprint=rules.fingerprint(subject.call, criteria, subject.form),
         sections=subject.form.sections if subject.form else (),
         conditions=conditions(form.questions),
     )
@@ -186,7 +190,7 @@ def publish_call(call: Call, form: Form) -> ResponseReturnValue:
     """Say what publishing does and what is still lacking; then publish."""
     actor, now = current_actor(), request_time()
     if form.accepted:
-        service.publish_call(call, actor=actor, now=now)
+        service.publish_call(call, seen=request.form.get("seen"), actor=actor, now=now)
         flash(_("The call is public."), "good")
         return redirect(url_for(".manage_call", id=call.id))
     form_version = question_queries.newest_form(call, actor=actor)
@@ -195,6 +199,7 @@ def publish_call(call: Call, form: Form) -> ResponseReturnValue:
     agreement = latest_agreement(call.cohort_id)
     return form.page(
         "programmes/calls/publish.html", call=call, lacking=lacking, cautions=cautions,
+        fingerprint=rules.fingerprint(call, queries.criteria(call), form_version),
         brings_nothing=agreement is not None and not agreement.support,
         has_old_basis=agreement is not None and support_queries.has_archived_basis(agreement),
     )  # fmt: skip

@@ -1,6 +1,6 @@
 """Pages on which staff write, order and publish the questions of a call."""
 
-from flask import flash, redirect, url_for
+from flask import flash, redirect, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
@@ -40,6 +40,7 @@ def questions(call: Call, form: NewSectionForm) -> ResponseReturnValue:
         draft=form_version is not None and form_version.state is FormState.DRAFT,
         over=rules.call_closed(call, now=now),
         kinds=QuestionKind,
+        fingerprint=rules.fingerprint(form_version),
         conditions=conditions(form_version.questions if form_version else ()),
     )
 
@@ -151,6 +152,8 @@ def draft_form(call: Call) -> ResponseReturnValue:
 @allows(policy.runs, on=call_queries.call)
 def publish_form(call: Call) -> ResponseReturnValue:
     """Publish the new version of a call's questions."""
-    service.publish_form(call, actor=current_actor(), now=request_time())
+    service.publish_form(
+        call, seen=request.form.get("seen"), actor=current_actor(), now=request_time()
+    )
     flash(_("The new questions are public. Drafts go on with them."), "good")
     return redirect(url_for(".questions", id=call.id))
