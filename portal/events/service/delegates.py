@@ -1,6 +1,6 @@
 """What becomes of a delegate: approved or not, accepted, withdrawn, cancelled, or changed."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
@@ -50,6 +50,7 @@ ONLY_CONFIRMED = Sentence(N_("Only a confirmed place can be given to a colleague
 HAS_ENDED = Sentence(N_("This registration has ended. It stays as it was."))
 NOT_NOW = Sentence(N_("The ticket can be changed of a confirmed place and of a request."))
 ASK_THE_TEAM = Sentence(N_("The event team decides who gets this ticket. Ask them to change it."))
+OTHER_TICKET = Sentence(N_("The ticket was changed since you opened this page. Look at it again."))
 SAME_TICKET = Sentence(N_("This is the ticket already. Choose another."))
 FULL = Sentence(N_("This ticket is full, or others wait for it. You keep the ticket you have."))
 HAS_LEFT = Sentence(N_("They have left the organisation. It can register somebody anew."))
@@ -80,11 +81,15 @@ def lock_event_of(delegate: Delegate) -> Event:
     return event
 
 
-def approve(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
+def approve(
+    delegate: Delegate, *, seen_ticket: str | None = None, actor: Actor, now: datetime
+) -> None:
     """Let somebody come: into a place when there is one and nobody waits, else onto the list."""
     event = lock_event_of(delegate)
     waiting, move = fill_places(event, now=now), "approve"
     requested = delegate.state is DelegateState.REQUESTED
+    if requested and seen_ticket and seen_ticket != str(delegate.ticket_id):
+        raise Refused(OTHER_TICKET)
     if requested and not is_free(delegate.ticket.quotas, waiting):
         move = "wait"
         join_waiting_list([delegate], event, now=now)
@@ -93,12 +98,19 @@ def approve(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
     mail.queue(*letters.approval_letters(delegate))
 
 
-def approve_all(delegates: Sequence[Delegate], *, actor: Actor, now: datetime) -> None:
+def approve_all(
+    delegates: Sequence[Delegate],
+    *,
+    seen_tickets: Mapping[UUID, str] | None = None,
+    actor: Actor,
+    now: datetime,
+) -> None:
     """Approve several in the order they asked, or none: a refusal says whom it is about."""
     in_order = sorted(delegates, key=lambda each: each.id)
     for at, delegate in enumerate(in_order):
         try:
-            approve(delegate, actor=actor, now=now)
+            seen = seen_tickets.get(delegate.id) if seen_tickets else None
+            approve(delegate, seen_ticket=seen, actor=actor, now=now)
         except Refused as refusal:
             reason = refusal.reason
             if names := place_aid.names_sharing_room(delegate, in_order[:at], now=now):

@@ -202,7 +202,8 @@ def about(form: Form, delegate: Delegate, page: str, *, fits: bool) -> ResponseR
 @allows(policy.looks_after, on=queries.delegate)
 def approve(delegate: Delegate) -> ResponseReturnValue:
     """Let somebody come, into a place or onto the waiting list."""
-    service.approve(delegate, actor=current_actor(), now=request_time())
+    seen = request.form.get("seen")
+    service.approve(delegate, seen_ticket=seen, actor=current_actor(), now=request_time())
     if delegate.state is DelegateState.WAITLISTED:
         return redirect_with_message(
             delegate.id, _("Approved. No place is free, so it is the waiting list.")
@@ -378,7 +379,8 @@ def deal_with_ticked(event: Event, form: ChosenForm) -> ResponseReturnValue:
     actor, now = current_actor(), request_time()
     ticked = queries.chosen_delegates(event, form.ids.data, actor=actor)
     asking = [each for each in ticked if each.state is DelegateState.REQUESTED]
-    service.approve_all(asking, actor=actor, now=now)
+    seen = {each.id: request.form.get(f"seen_{each.id}", "") for each in asking}
+    service.approve_all(asking, seen_tickets=seen, actor=actor, now=now)
     flash(approval_text(asking), "good" if asking else "wait")
     listed: dict[str, Any] = DelegateFilter.of(request.args).to_address()
     return redirect(url_for(".delegates", slug=event.slug, **listed))
