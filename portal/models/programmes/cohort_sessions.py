@@ -12,6 +12,7 @@ from portal.core import clock
 from portal.models.actor import Actor
 from portal.models.base import Row
 from portal.models.members.words import StaffRole
+from portal.models.platform import Cluster
 from portal.models.programmes.calls import Cohort
 from portal.models.programmes.cohort_words import StartRule
 from portal.models.programmes.cohorts import Participation
@@ -90,9 +91,11 @@ class CohortSession(Scheduled, Row):
         """
         if actor.works_on(StaffRole.PROGRAMMES):
             return select(cls)
+        zone = select(Cluster.zone).scalar_subquery()
+        held_on = func.date(func.timezone(zone, cls.starts_at))
         had_begun = Participation.left_on > Participation.joined_on
-        was_held = had_begun & (func.date(cls.starts_at) <= Participation.left_on)
-        was_cancelled = func.date(cls.cancelled_at) <= Participation.left_on
+        was_held = had_begun & (held_on <= Participation.left_on)
+        was_cancelled = func.date(func.timezone(zone, cls.cancelled_at)) <= Participation.left_on
         own = Participation.visible_to(actor).where(
             Participation.cohort_id == cls.cohort_id,
             Participation.state.not_in(LEFT_STATES) | was_held | was_cancelled,

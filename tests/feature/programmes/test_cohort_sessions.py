@@ -361,3 +361,14 @@ def test_the_list_of_sessions_ends_where_a_company_left(browser, make, cohort, p
     assert "no sessions to show" in browser.get("programmes.cohort_sessions", id=cohort.id).text
     make.CohortSession(cohort=cohort, title="Kick-off", starts_at=days(-20))
     assert listed_sessions(browser, cohort) == {"Earlier": ["Kick-off"]}
+
+
+@pytest.mark.parametrize("moment", ["starts_at", "cancelled_at"])
+def test_the_last_day_ends_at_the_clusters_midnight(browser, make, cohort, place, founder, moment):
+    place.state = ParticipationState.LEFT_EARLY
+    place.joined_on, place.left_on = date(2025, 5, 1), date(2025, 6, 10)
+    browser.sign_in(founder)
+    for hour, status in ((21, 200), (22, 404)):
+        times = {"starts_at": days(5), moment: datetime(2025, 6, 10, hour, 30, tzinfo=UTC)}
+        row = make.CohortSession(cohort=cohort, **times)
+        browser.get("programmes.cohort_session", id=row.id, expect=status)
