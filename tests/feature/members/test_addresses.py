@@ -1,6 +1,6 @@
 """Several addresses of one person: added by a letter, one of them the first."""
 
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from sqlalchemy import func, select
@@ -295,3 +295,11 @@ def test_addresses_stay_when_the_accounts_of_somebody_else_are_merged(
 ):
     merge_people(app, session, make, make.Person(), make.Person())
     assert set(addresses_of(session, kari)) == {FIRST, SECOND}
+
+
+def test_the_page_says_at_what_hour_the_button_stops_working(browser, at, kari):
+    at(datetime(2026, 12, 1, 8, tzinfo=UTC))
+    browser.sign_in(kari)
+    browser.fill("members.add_address", {"email": SECOND})
+    text = " ".join(browser.get("members.addresses").text.split())
+    assert "works until Friday 4 December 2026 at 09:00" in text

@@ -381,3 +381,10 @@ def test_an_invitation_is_no_way_back_to_a_role_that_was_taken(
     row = session.scalars(select(Affiliation).filter_by(person=person)).one()
     browser.fill("members.change_role", {"role": "member"}, slug=firm.slug, id=row.id)
     assert session.scalars(select(Invitation.state)).one() is InvitationState.REVOKED
+
+
+def test_the_list_says_at_what_hour_an_invitation_ends(browser, at, firm, invited):
+    at(NOON)
+    invited()
+    text = " ".join(browser.get("members.people", slug=firm.slug).text.split())
+    assert "valid until Tuesday 15 December 2026 at 13:00" in text
