@@ -7,7 +7,7 @@ from uuid import UUID
 from flask_babel import lazy_gettext as _
 from wtforms import Field, HiddenField, RadioField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, Optional
+from wtforms.validators import InputRequired, Optional, ValidationError
 
 from portal.models import Application, Outcome
 from portal.platform.language import localized_text, translate_sentence
@@ -55,6 +55,14 @@ class ChecklistForm(Form):
         }
 
 
+def require_answer(form: Form, note: Field) -> None:
+    """Refuse a note on a point that is left for later: it would not be saved."""
+    if note.data and not form[note.name.replace("note_", "met_")].data:
+        raise ValidationError(
+            _("A note is saved only with an answer. Choose one, or empty this field.")
+        )
+
+
 def fields_of(item: ChecklistItem) -> dict[str, Field]:
     """Return the two fields that ask about one term."""
     name, check = item.criterion.id.hex, item.check
@@ -65,7 +73,9 @@ def fields_of(item: ChecklistItem) -> dict[str, Field]:
         default=("yes" if check.met else "no") if check else None,
         validators=[Optional()],
     )
-    note = Trimmed(_("Note"), default=check.note if check else "", validators=[NOTE])
+    note = Trimmed(
+        _("Note"), default=check.note if check else "", validators=[NOTE, require_answer]
+    )
     return {f"met_{name}": met, f"note_{name}": note}
 
 

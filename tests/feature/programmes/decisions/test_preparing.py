@@ -50,6 +50,20 @@ def test_staff_read_what_was_sent_and_fill_in_the_checklist(browser, session, su
     assert actions(session)[-1] == "application.taken_in"
 
 
+def test_a_note_on_a_point_that_waits_is_not_dropped(browser, session, submission, team):
+    browser.sign_in(team)
+    met = points(browser.get("programmes.assess", id=submission.id))[0]
+    note = met.replace("met_", "note_")
+    where = {"form": "[aria-labelledby=checklist] form", "id": submission.id}
+
+    page = browser.fill("programmes.assess", {note: "Asked Kari."}, expect=422, **where)
+    assert "A note is saved only with an answer" in page.text
+    assert page.select_one(f"[name={note}]")["value"] == "Asked Kari."
+
+    browser.fill("programmes.assess", {note: "Asked Kari.", met: "yes"}, **where)
+    assert session.scalars(select(EligibilityCheck.note)).one() == "Asked Kari."
+
+
 def test_a_point_may_wait_and_what_was_said_of_others_is_kept(browser, session, submission, team):
     browser.sign_in(team)
     tick(browser, submission, "yes")
