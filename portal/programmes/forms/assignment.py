@@ -3,9 +3,9 @@
 from typing import Self
 
 from flask_babel import lazy_gettext as _
-from wtforms import HiddenField, SelectField
+from wtforms import Field, HiddenField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, Optional
+from wtforms.validators import InputRequired, Optional, ValidationError
 
 from portal.models import Application
 from portal.programmes.queries import reviews as queries
@@ -56,3 +56,10 @@ class AgreedForm(Form):
         description=_("Needed with a score."),
         validators=[MaxLength(4000)],
     )
+
+    def validate_reason(self, field: Field) -> None:
+        """Refuse a reason without a score: it would not be saved."""
+        if field.data and self.agreed.data is None and not self.agreed.errors:
+            raise ValidationError(
+                _("A reason is saved only with a score. Write the score, or empty this field.")
+            )

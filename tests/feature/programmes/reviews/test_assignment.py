@@ -234,6 +234,16 @@ def test_what_a_panel_agreed_on_counts_until_it_is_taken_back(browser, session, 
     assert (result.score, result.agreed) == (50, None)
 
 
+def test_a_reason_without_a_score_takes_nothing_back(browser, session, read, team):
+    id, agree = read("Alfa", 20.0, 80.0)[0].application.id, "programmes.agree_on_score"
+    browser.sign_in(team)
+    browser.fill(agree, {"agreed": "70", "reason": "We all read it."}, id=id)
+    page = browser.fill(agree, {"reason": "We met them, too."}, id=id, expect=422)
+    assert "A reason is saved only with a score" in page.text
+    assert "We met them, too." in page.select_one("[name=reason]").text
+    assert session.scalars(select(StageResult.score)).one() == 70
+
+
 def test_who_is_late_is_reminded_once(app, session, make, read):
     read.stage.reviews_due_at = make.days(0.5)
     scored = read("Alfa", 50.0)[0]
