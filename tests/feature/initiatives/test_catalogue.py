@@ -90,3 +90,11 @@ def test_only_the_ticked_kinds_of_membership_may_ask(browser, make, session, mem
         browser.sign_in(make.colleague(company, "administrator"))
         browser.send("initiatives.ask", wish, id=item.id, expect=status)
     assert only(session).organisation == company
+
+
+def test_a_benefit_is_not_promised_to_a_member_who_lacks_it(browser, make, item, member):
+    make.Benefit(tier=make.MembershipTier(), key="room", label_en="A room")
+    item.benefit_key = "room"
+    browser.sign_in(make.Affiliation(organisation=member[0]).person)
+    page = browser.get("initiatives.item", id=item.id)
+    assert "“A room” only if your membership includes that" in page.text
