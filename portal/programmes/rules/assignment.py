@@ -55,6 +55,11 @@ class Proposal:
                 by_reader[reader_id].append(names[application_id])
         return by_reader
 
+    def applicants(self, names: Mapping[UUID, str]) -> Sequence[str]:
+        """Return a name for each application that is to be read, as far as there are names."""
+        to_read = {application_id for application_id, _reader_id in self.pairs}
+        return [name for id, name in names.items() if id in to_read]
+
 
 @dataclass(frozen=True, eq=False)
 class Slot:

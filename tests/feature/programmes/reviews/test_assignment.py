@@ -5,6 +5,7 @@ from sqlalchemy import func, select
 
 from portal.models import (
     Affiliation,
+    Application,
     ApplicationState,
     ConflictOfInterest,
     Organisation,
@@ -424,3 +425,17 @@ def test_who_said_no_and_then_yes_reads_what_was_corrected_meanwhile(
         share_out(browser, stage)
     another_browser.fill("programmes.ties", {"kind": "none"}, id=review.id)
     assert "We dub." in another_browser.get("programmes.review", id=review.id).text
+
+
+def test_the_share_of_the_whole_panel_names_each_application_once(
+    browser, session, make, stage, team
+):
+    beta = session.scalars(select(Application).filter_by(applicant_name="Beta")).one()
+    beta.applicant_name = "Alfa"
+    stage.reviews_wanted = 2
+    for _reviewer in range(2):
+        make.Reviewer(stage=stage, capacity=5)
+    own = session.scalars(select(Organisation).filter_by(display_name="Gamma")).one()
+    make.Affiliation(person=team, organisation=own)
+    row = browser.get("programmes.share_out", id=stage.id).select_one(".rows li")
+    assert (row.summary.text, row.details.p.text) == ("Gets now: 6", "Alfa, Alfa")
