@@ -128,3 +128,15 @@ def test_an_application_that_has_its_answer_is_not_on_the_agenda(browser, sessio
     browser.sign_in(team)
     page = browser.get("programmes.panel_agenda", id=read.stage.id)
     assert [h.text.split(" ·")[0].strip() for h in page.select("main h3")] == ["Alfa"]
+
+
+def test_the_link_below_a_tab_says_that_the_file_has_all_scores(browser, team, read):
+    read("Alfa", 75.0)
+    read("Beta")
+    browser.sign_in(team)
+    link = browser.get("programmes.stage", id=read.stage.id, show="unscored").select_one(
+        ".exports a"
+    )
+    browser.open("GET", link["href"])
+    assert b"Alfa" in browser.response.data
+    assert link.text == "Download all scores as CSV"
