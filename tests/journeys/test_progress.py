@@ -23,3 +23,18 @@ def test_a_question_stays_open_when_the_work_ends(
     with visitor.page.expect_navigation():
         visitor.button("No, go back").click()
     visitor.sees("Not handed over")
+
+
+def test_a_page_stops_waiting_for_a_report_that_was_thrown_away(
+    browser, db_session, make, credentials, visitor
+):
+    make.staff("programmes", email="kari@cluster.example", **credentials)
+    reports = browser.address("programmes.funder_reports", id=make.Programme().id)
+    db_session.commit()
+    visitor.sign_in("kari@cluster.example")
+    visitor.go(reports)
+    visitor.press("Make the report")
+    with visitor.page.expect_navigation() as reloaded:
+        db_session.delete(db_session.scalars(select(FunderReport)).one())
+        db_session.commit()
+    assert reloaded.value.status == 404

@@ -1,4 +1,4 @@
-// Shows how far long work has come, and opens the page afresh when it is done. Without it, the page refreshes itself.
+// Shows how far long work has come, and opens the page afresh when it is done or gone. Without it, the page refreshes itself.
 const PAUSE = 2000;
 
 const look = async () => {
@@ -7,8 +7,9 @@ const look = async () => {
     const page = new DOMParser().parseFromString(await answer.text(), "text/html");
     const fresh = answer.ok && page.querySelector("[data-progress]");
     const done = answer.ok && (!fresh || page.querySelector("h1").textContent !== document.querySelector("h1").textContent);
+    const gone = answer.status === 404;
     // Reloading would take away a question that waits for its answer.
-    if (done && !document.querySelector("dialog[open]")) {
+    if ((done || gone) && !document.querySelector("dialog[open]")) {
       location.reload();
       return;
     }
