@@ -2,7 +2,6 @@
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import suppress
 from datetime import date, datetime, timedelta
 from enum import Enum
 from io import BytesIO
@@ -50,6 +49,9 @@ ABOUT = (
 )  # fmt: skip
 TOO_LARGE = Sentence(
     N_("These files are too large to enclose. Fetch them where you uploaded them:")
+)
+LOST = Sentence(
+    N_("These files are missing from our storage and are not enclosed. Ask us about them:")
 )
 
 Rows = Sequence[Mapping[str, object]]
@@ -111,8 +113,8 @@ def write_export(id: UUID) -> None:
                 if row is None:  # its owner was erased meanwhile
                     return
                 row.handled = number
-        left_out = enclose_files(archive, whose, *merged)
-        archive.writestr("README.txt", read_me(language, left_out))
+        too_large, lost = enclose_files(archive, whose, *merged)
+        archive.writestr("README.txt", read_me(language, too_large, lost))
     finish_export(id, content.getvalue())
 
 
@@ -143,18 +145,23 @@ def plain(value: object) -> object:
     return str(value) if isinstance(value, UUID) else value
 
 
-def enclose_files(archive: ZipFile, whose: DataSubject, *merged: DataSubject) -> list[str]:
-    """Put the files that somebody uploaded into a copy; return the names of those left out."""
-    left_out, size = [], 0
+def enclose_files(
+    archive: ZipFile, whose: DataSubject, *merged: DataSubject
+) -> tuple[list[str], list[str]]:
+    """Put the files that somebody uploaded into a copy; name those too large, and those lost."""
+    too_large, lost, size = [], [], 0
     with transaction(writing=False):
         for row in uploaded_files(whose, *merged):
             if size + row.size > MOST:
-                left_out.append(row.name)
+                too_large.append(row.name)
                 continue
-            size += row.size
-            with suppress(FileNotFoundError):  # a lost file does not stop the export
+            try:
                 archive.writestr(f"files/{row.id.hex[-8:]}-{row.name}", files.read(row))
-    return left_out
+            except FileNotFoundError:
+                lost.append(row.name)
+            else:
+                size += row.size
+    return too_large, lost
 
 
 def uploaded_files(whose: DataSubject, *merged: DataSubject) -> Iterator[StoredFile]:
@@ -164,13 +171,14 @@ def uploaded_files(whose: DataSubject, *merged: DataSubject) -> Iterator[StoredF
     yield from db.session.scalars(rows.order_by(StoredFile.id))
 
 
-def read_me(language: str, left_out: Sequence[str]) -> str:
+def read_me(language: str, left_out: Sequence[str], lost: Sequence[str] = ()) -> str:
     """Say in the reader's language what the files of a copy are."""
     with in_language(language):
         kinds = [
             f"{each.key}: {translate(each.label)}" for each in personal_data.exported_categories()
         ]
         more = ["", translate_sentence(TOO_LARGE), *left_out] if left_out else []
+        more += ["", translate_sentence(LOST), *lost] if lost else []
         return "\n".join(
             [*(translate_sentence(sentence) for sentence in ABOUT), "", *kinds, *more, ""]
         )

@@ -370,6 +370,21 @@ def test_staff_are_told_that_somebody_who_is_blocked_cannot_fetch_a_copy(keeper,
     assert "only if an administrator lifts the block" in page.select_one(".banner--wait").text
 
 
+def test_a_copy_names_a_file_that_the_store_has_lost(app, browser, session, make):
+    person = make.Person()
+    make.StoredFile(name="plan.pdf", size=data_exports.MOST, uploaded_by_id=person.id)
+    note = make.StoredFile(name="note.pdf", size=4, uploaded_by_id=person.id)
+    with app.app_context():
+        files.store().put(note.key, b"%PDF")
+    browser.sign_in(person)
+    browser.send("members.ask_for_copy")
+    worked(app)
+    browser.open("GET", f"/files/{only(session, PersonalExport).file_id}")
+    archive = zipfile.ZipFile(io.BytesIO(browser.response.data))
+    assert archive.read("README.txt").decode().endswith("Ask us about them:\nplan.pdf\n")
+    assert any(name.endswith("-note.pdf") for name in archive.namelist())
+
+
 def test_a_copy_names_the_files_that_are_too_large_for_it(app, browser, session, make):
     person = make.Person()
     for name, size in (("film.pdf", data_exports.MOST + 1), ("note.pdf", 4)):
