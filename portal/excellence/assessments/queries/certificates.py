@@ -21,7 +21,12 @@ def displayed_assessment(today: date, *, on_home: bool) -> Assessment | None:
     where = Assessment.on_home if on_home else Assessment.on_about
     query = select(Assessment).where(in_force(today), where.is_(True))
     whole = query.options(joinedload(Assessment.certificate))
-    return db.session.scalar(whole.order_by(Assessment.certificate_to.desc()).limit(1))
+    newest = (
+        Assessment.certificate_to.desc(),
+        Assessment.certificate_from.desc(),
+        Assessment.id.desc(),
+    )
+    return db.session.scalar(whole.order_by(*newest).limit(1))
 
 
 def may_see(id: UUID, *, actor: Actor | None, today: date) -> bool:

@@ -189,6 +189,20 @@ def test_the_certificate_is_shown_while_it_holds_and_renewed_in_time(browser, of
     browser.open("GET", shown["src"], expect=404)
 
 
+@pytest.mark.parametrize(("begins", "shown"), [(-30, "Gold"), (-60, "Gold"), (-90, "Silver")])
+def test_of_certificates_that_end_together_the_newer_is_shown(browser, make, begins, shown):
+    for name, first in (("Silver", -60), ("Gold", begins)):
+        make.FrozenAssessment(
+            state=AssessmentState.PASSED,
+            points=4,
+            on_home=True,
+            certificate_name=f"Excellence {name}",
+            certificate_from=days(first).date(),
+            certificate_to=days(300).date(),
+        )
+    assert f"Excellence {shown}" in browser.get("site.home").text
+
+
 def test_a_certificate_ends_after_it_begins(browser, office, visited):
     browser.fill("assessments.result", report(110), id=visited.id)
     first = days(1)
