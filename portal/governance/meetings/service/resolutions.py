@@ -177,7 +177,7 @@ def numbers_about(item: AgendaItem) -> str:
 
 
 def check_follow_up(words: ResolutionWords, *, decided_on: date) -> None:
-    """Refuse to have somebody see to what was not adopted, or by a day before it was."""
+    """Refuse a follow-up of what was not adopted, and a due day that is too early or nobody's."""
     adopted = words.outcome is ResolutionOutcome.ADOPTED
     if words.owner_id and not adopted:
         raise Mistake("owner_id", NOTHING_TO_DO)
@@ -185,6 +185,8 @@ def check_follow_up(words: ResolutionWords, *, decided_on: date) -> None:
         raise Mistake("due_on", NO_DAY)
     if words.due_on and words.due_on < decided_on:
         raise Mistake("due_on", Sentence(TOO_EARLY, {"day": decided_on}))
+    if words.due_on and not words.owner_id:
+        raise Mistake("owner_id", WHO)
 
 
 def write(
@@ -197,8 +199,6 @@ def write(
     now: datetime,
 ) -> Resolution:
     """Number and save a new resolution with its follow-up. Callers check permission."""
-    if words.due_on and not words.owner_id:
-        raise Mistake("owner_id", WHO)
     dropped = None
     if replaces is not None:
         require_same_body(replaces, body)
