@@ -9,6 +9,8 @@ from wtforms.validators import InputRequired, Optional, ValidationError
 
 from portal.models import Application
 from portal.programmes.queries import reviews as queries
+from portal.programmes.queries.stages import agreed_result
+from portal.programmes.service.results import fingerprint
 from portal.web.forms.choices import as_optional_id, distinct_names
 from portal.web.forms.fields import Between, MaxLength, Prose, WholeField
 from portal.web.forms.form import BlankForm, Form, SeenFingerprint
@@ -57,9 +59,22 @@ class AgreedForm(Form):
         validators=[MaxLength(4000)],
     )
 
+    application: Application
+
+    @classmethod
+    def about(cls, application: Application) -> Self:
+        """Begin with what is agreed already."""
+        result = agreed_result(application)
+        form = cls(agreed=result.agreed, reason=result.agreed_reason) if result else cls()
+        form.application = application
+        return form
+
     def validate_reason(self, field: Field) -> None:
-        """Refuse a reason without a score: it would not be saved."""
-        if field.data and self.agreed.data is None and not self.agreed.errors:
+        """Refuse a new reason without a score: it would not be saved."""
+        if self.seen.data and self.seen.data != fingerprint(self.application):
+            return  # the page showed another reason; the service answers an outdated page
+        is_new = field.data and field.data != field.object_data
+        if is_new and self.agreed.data is None and not self.agreed.errors:
             raise ValidationError(
                 _("A reason is saved only with a score. Write the score, or empty this field.")
             )

@@ -227,7 +227,7 @@ def test_what_a_panel_agreed_on_counts_until_it_is_taken_back(browser, session, 
     result = session.scalars(select(StageResult)).one()
     assert (result.score, result.mean) == (70, 50)
     page = browser.fill(
-        "programmes.agree_on_score", {"agreed": "70"}, id=application.id, expect=422
+        "programmes.agree_on_score", {"agreed": "70", "reason": ""}, id=application.id, expect=422
     )
     assert "Write why" in page.text
     browser.fill("programmes.agree_on_score", {"agreed": ""}, id=application.id)
@@ -239,7 +239,7 @@ def test_a_reason_without_a_score_takes_nothing_back(browser, session, read, tea
     id, agree = read("Alfa", 20.0, 80.0)[0].application.id, "programmes.agree_on_score"
     browser.sign_in(team)
     browser.fill(agree, {"agreed": "70", "reason": "We all read it."}, id=id)
-    page = browser.fill(agree, {"reason": "We met them, too."}, id=id, expect=422)
+    page = browser.fill(agree, {"agreed": "", "reason": "We met them, too."}, id=id, expect=422)
     assert "A reason is saved only with a score" in page.text
     assert "We met them, too." in page.select_one("[name=reason]").text
     assert session.scalars(select(StageResult.score)).one() == 70

@@ -101,3 +101,19 @@ def test_a_score_that_a_colleague_entered_is_read_before_it_is_replaced(
     for _click in range(2):
         browser.send(agree, filled_in(page.main.form), id=id)
     assert session.scalar(select(StageResult.score)) == 60
+
+
+def test_an_agreed_score_is_corrected_in_part_and_taken_back(browser, session, team, read):
+    id, agree = read("Alfa", 20.0, 80.0)[0].application.id, "programmes.agree_on_score"
+    stored = select(StageResult.score, StageResult.agreed_reason)
+    browser.sign_in(team)
+    browser.fill(agree, {"agreed": "0", "reason": "Panel"}, id=id)
+    browser.fill(agree, id=id)
+    assert session.execute(stored).one() == (0, "Panel")
+    browser.fill(agree, {"reason": "We read.\r\nWe met."}, id=id)
+    browser.fill(agree, {"agreed": "70"}, id=id)
+    assert session.execute(stored).one() == (70, "We read.\nWe met.")
+    emptied = filled_in(browser.get(agree, id=id).main.form) | {"agreed": ""}
+    for _click in range(2):
+        browser.send(agree, emptied, id=id)
+    assert session.execute(stored).one() == (50, "")
