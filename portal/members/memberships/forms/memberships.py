@@ -95,11 +95,14 @@ class EndMembershipForm(Form):
 
     @classmethod
     def about(cls, membership: Membership) -> Self:
-        """Begin with today, and remember which membership was read."""
+        """Begin with the end that is set, else today, and remember which membership was read."""
         form = cls()
         if not form.is_submitted():
             form.edited_version.data = membership.version
-            form.ends_on.data = cluster.today(now=request_time())
+            form.ends_on.data = membership.ends_on or cluster.today(now=request_time())
+            form.reason.data = membership.end_reason
+        if membership.end_reason and membership.end_reason not in BY_HAND:
+            form.reason.choices = [SelectChoice("", _("Choose a reason.")), *choices(BY_HAND)]
         return form
 
 

@@ -433,3 +433,24 @@ def test_the_list_of_exclusions_says_what_each_day_is(browser, make, member):
     browser.fill("members.exclude", {"reason": "Broke the statutes."}, slug=slug)
     page = browser.get("members.exclusions_list")
     assert page.select_one(".rows .when").text.startswith("Proposed 10")
+
+
+def test_the_day_or_the_reason_of_an_end_is_corrected_alone(browser, make, member):
+    row = member(YEAR)
+    end, slug = "members.end_membership", row.organisation.slug
+    browser.sign_in(make.staff("membership"))
+    browser.fill(end, {"ends_on": "2026-10-01", "reason": "dissolved"}, slug=slug)
+    assert browser.get("members.membership", slug=slug).find("a", string="End it")
+    browser.fill(end, {"reason": "merged"}, slug=slug)
+    assert (row.ends_on, row.end_reason) == (date(2026, 10, 1), EndReason.MERGED)
+    browser.fill(end, {"ends_on": "2026-11-01"}, slug=slug)
+    assert (row.ends_on, row.end_reason) == (date(2026, 11, 1), EndReason.MERGED)
+
+
+def test_an_exclusion_becomes_no_resignation_by_default(browser, make, member):
+    row = member(YEAR)
+    row.ends_on, row.end_reason = date(2026, 10, 1), EndReason.EXCLUDED
+    browser.sign_in(make.staff("membership"))
+    later = {"ends_on": "2026-11-01"}
+    browser.fill("members.end_membership", later, slug=row.organisation.slug, expect=422)
+    assert row.end_reason is EndReason.EXCLUDED
