@@ -8,8 +8,10 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired
 from wtforms.widgets import CheckboxInput, ListWidget
 
-from portal.models import Application
-from portal.platform.language import localized_text
+from portal.core.wording import Quotation
+from portal.models import Application, Reopening
+from portal.platform.auth.who import request_time
+from portal.platform.language import in_order, localized_text
 from portal.programmes.queries.answers import sections_of
 from portal.web.forms.fields import FormKey, MaxLength, Prose
 from portal.web.forms.reasons import ReasonInBothLanguages
@@ -43,10 +45,20 @@ class ReopenForm(ReasonInBothLanguages, ZonedForm):
 
     @classmethod
     def about(cls, application: Application, **_kwargs: object) -> Self:
-        """Offer the pages that the application was sent with."""
+        """Offer the pages that the application was sent with, and show a request that runs."""
         form = cls(obj=application.call)
         pages = sections_of(application)
         form.sections.choices = [
             SelectChoice(str(page.id), localized_text(page, "title")) for page in pages
         ]
+        reopening = application.reopening
+        if reopening and request_time() < reopening.until and not form.is_submitted():
+            form.fill_in(reopening)
         return form
+
+    def fill_in(self, reopening: Reopening) -> None:
+        """Begin with what was asked: saving replaces all of it."""
+        self.sections.data, self.until.data = reopening.sections, reopening.until
+        asked = reopening.quote_reason(reopening.request)
+        texts = in_order(asked) if isinstance(asked, Quotation) else (asked, "")
+        self.request.data, self.reason_again.data = texts

@@ -389,3 +389,19 @@ def test_a_translation_added_to_a_request_for_correction_is_sent(browser, sessio
         browser.fill("programmes.reopen", given | {"reason_again": "Hva lager dere?"}, id=sent.id)
     assert sent.reopening.reason_nb == "Hva lager dere?"
     assert len(mails(session)) == before + 1
+
+
+def test_a_running_request_for_correction_stands_in_its_form(browser, sent, team):
+    sent.state, sent.call.closes_at = ApplicationState.IN_REVIEW, days(-1)
+    sent.call.zone = "Asia/Tokyo"
+    browser.sign_in(team)
+    section = browser.get("programmes.reopen", id=sent.id).select_one("[name=sections]")["value"]
+    given = {"sections": section, "request": "Wat?", "until": f"{days(3):%Y-%m-%d}T12:00"}
+    browser.fill("programmes.reopen", given | {"reason_again": "Hva?"}, id=sent.id)
+    row, until = sent.reopening, sent.reopening.until
+    browser.fill("programmes.reopen", given | {"request": "What?"}, id=sent.id)
+    assert (row.reason_en, row.reason_nb) == ("What?", "Hva?")
+    browser.fill("programmes.reopen", {"reason_again": "Hva da?"}, id=sent.id)
+    assert (row.sections, row.request, row.until) == ([section], "What?", until)
+    browser.press("programmes.assess", "Close them now", id=sent.id)
+    assert "What?" not in browser.get("programmes.reopen", id=sent.id).main.text
