@@ -6,6 +6,7 @@ from typing import Protocol
 
 from portal.core.wording import N_, Sentence
 from portal.models import Article, ArticlePhase, ArticleState, Audience
+from portal.platform.versions import short_hash
 
 NO_STANDFIRST = Sentence(N_("Write a standfirst: one or two sentences that stand in lists."))
 NO_BODY = Sentence(N_("Write the story itself."))
@@ -75,6 +76,11 @@ def proposer_waits(article: Article, *, now: datetime) -> bool:
 def is_public(article: Article, *, now: datetime) -> bool:
     """Tell whether everybody sees an article."""
     return is_out(article, now=now) and article.audience is Audience.PUBLIC
+
+
+def readers_fingerprint(article: Article) -> str:
+    """Return a short hash of whom an article is for, to detect changes since a page was read."""
+    return short_hash(article.audience.value, article.tier_id)
 
 
 def lacks(text: ArticleContent, *, pictured: bool) -> Sequence[Sentence]:

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, SelectField, SelectMultipleField
+from wtforms import BooleanField, HiddenField, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, Optional, StopValidation
 
@@ -151,14 +151,17 @@ class DetailsForm(Edited, DetailsFields):
 
 
 class OfVersion(Form):
-    """Publishing what was on the screen: the newest version, unless somebody wrote another."""
+    """Publishing what was on the screen: the newest version, for the readers that it had."""
 
     number = EditedVersion()
+    seen = HiddenField()
 
-    def show(self, number: int) -> Self:
-        """Remember which version is on the screen now. Another mistake does not hide a new one."""
+    def show(self, number: int, seen: str = "") -> Self:
+        """Remember the version and its readers. Another mistake does not hide new ones."""
         if self.number.errors or not self.errors:
             self.number.data = number
+        if self.seen.errors or not self.errors:
+            self.seen.data = seen
         return self
 
 

@@ -18,6 +18,9 @@ from portal.platform.versions import require_version
 WRITTEN_MEANWHILE = Sentence(
     N_("Somebody wrote another version meanwhile. Go back and read it before you publish it.")
 )
+OTHER_READERS = Sentence(
+    N_("Somebody changed who can read the article. Go back and check it before you publish it.")
+)
 
 
 def submit(article: Article, *, actor: Actor, now: datetime) -> None:
@@ -40,6 +43,7 @@ def publish(
     article: Article,
     *,
     number: int | None = None,
+    seen: str | None = None,
     at: datetime | None = None,
     zone: str | None = None,
     actor: Actor,
@@ -47,9 +51,9 @@ def publish(
 ) -> None:
     """Let readers see the newest version from an instant on, which may lie ahead; else at once.
 
-    `number` is the version that the editor has read.
+    `number` is the version that the editor has read, `seen` whom it was for then.
     """
-    require_newest(article, number)
+    require_seen(article, number, seen, actor=actor)
     require_complete(article)
     step = ARTICLE.make("publish", article, actor=actor, now=now)
     article.published_at = article.updated_at = at or now
@@ -91,10 +95,20 @@ def require_newest(article: Article, number: int | None) -> None:
         raise Mistake("number", WRITTEN_MEANWHILE)
 
 
+def require_seen(article: Article, number: int | None, seen: str | None, *, actor: Actor) -> None:
+    """Refuse a text or readers that changed since the editor looked, unless they saved it last."""
+    if queries.newest_version(article).by_id != actor.id:
+        require_newest(article, number)
+    has_other_readers = seen and seen != rules.readers_fingerprint(article)
+    if has_other_readers and queries.details_saved_by(article) != actor.id:
+        raise Mistake("seen", OTHER_READERS)
+
+
 def publish_version(
     article: Article,
     *,
     number: int | None = None,
+    seen: str | None = None,
     small: bool = False,
     actor: Actor,
     now: datetime,
@@ -105,7 +119,7 @@ def publish_version(
     """
     if reason := rules.why_no_new_version(article):
         raise Refused(reason)
-    require_newest(article, number)
+    require_seen(article, number, seen, actor=actor)
     require_complete(article)
     article.live_number, article.edited_at = article.number, now
     if not small and rules.is_out(article, now=now):

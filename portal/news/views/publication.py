@@ -60,9 +60,12 @@ def publish(article: Article, form: PublishForm) -> ResponseReturnValue:
         lacking = rules.lacks(newest, pictured=newest.picture_id is not None)
         closed = ARTICLE.why_closed("publish", article, actor=current_actor())
         shown = {"article": article, "newest": newest, "lacking": lacking, "closed": closed}
-        return form.show(newest.number).page("news/manage/publish.html", **shown)
+        form.show(newest.number, rules.readers_fingerprint(article))
+        return form.page("news/manage/publish.html", **shown)
     actor, now, when = current_actor(), request_time(), {"at": form.at.data, "zone": form.zone.data}
-    service.publish(article, number=form.number.data, **when, actor=actor, now=now)
+    service.publish(
+        article, number=form.number.data, seen=form.seen.data, **when, actor=actor, now=now
+    )
     out = rules.is_out(article, now=now)
     flash(_("It is published.") if out else _("It is scheduled."), "good")
     return back_to(article)
@@ -76,8 +79,9 @@ def publish_version(article: Article, form: NewVersionForm) -> ResponseReturnVal
         newest = queries.newest_version(article)
         out, closed = rules.is_out(article, now=request_time()), rules.why_no_new_version(article)
         shown = {"article": article, "newest": newest, "out": out, "closed": closed}
-        return form.show(newest.number).page("news/manage/publish_version.html", **shown)
-    how = {"number": form.number.data, "small": bool(form.small.data)}
+        form.show(newest.number, rules.readers_fingerprint(article))
+        return form.page("news/manage/publish_version.html", **shown)
+    how = {"number": form.number.data, "seen": form.seen.data, "small": bool(form.small.data)}
     service.publish_version(article, **how, actor=current_actor(), now=request_time())
     out = rules.is_out(article, now=request_time())
     flash(_("Readers see the newest version now.") if out else _("Saved."), "good")

@@ -65,3 +65,44 @@ def test_the_name_of_who_is_erased_leaves_what_is_only_scheduled(app, session, m
     erase(app, session, by["author"])
     session.expire_all()
     assert (scheduled.byline, out.byline) == ("", "Kari Ås")
+
+
+@pytest.fixture(params=["news.publish", "news.publish_version"])
+def opened(request, desk, session):
+    """An article for members, and the address and answers of the page that publishes it."""
+    article = written(desk, session)
+    desk.fill("news.edit_details", {"audience": "members"}, id=article.id)
+    desk.press("news.article", "Send to review", id=article.id)
+    if request.param == "news.publish_version":
+        desk.fill("news.publish", id=article.id)
+        desk.fill("news.edit_text", {"title": "Second"}, id=article.id)
+    desk.get(request.param, id=article.id)
+    return article, desk.address(request.param, id=article.id), on_screen(desk)
+
+
+def test_nobody_publishes_for_readers_that_another_chose_since(desk, other, opened):
+    article, address, answers = opened
+    other.fill("news.edit_details", {"audience": "public"}, id=article.id)
+    if "at" in answers:  # another mistake does not hide it
+        desk.open("POST", address, data=answers | {"at": "2020-01-01T10:00"}, expect=422)
+        answers = on_screen(desk) | {"at": ""}
+    page = desk.open("POST", address, data=answers, expect=422)
+    assert "Somebody changed who can read" in page.select_one(".errors").text
+    assert article.live_number != article.number
+    desk.open("POST", address, data=on_screen(desk), expect=302)
+    assert article.live_number == article.number
+
+
+@pytest.mark.parametrize(
+    ("is_own", "endpoint", "change"),
+    [
+        (True, "news.edit_details", {"audience": "public"}),
+        (True, "news.edit_text", {"body": "My own words"}),
+        (False, "news.edit_details", {"byline": "Kari Nes"}),
+    ],
+)
+def test_own_edits_and_other_details_stop_nothing(desk, other, opened, is_own, endpoint, change):
+    article, address, answers = opened
+    (desk if is_own else other).fill(endpoint, change, id=article.id)
+    desk.open("POST", address, data=answers, expect=302)
+    assert article.live_number == article.number
