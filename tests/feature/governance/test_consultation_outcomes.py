@@ -67,3 +67,26 @@ def test_a_corrected_reason_leaves_a_thought_in_the_version_that_it_went_into(br
     where = {"id": consultation.id, "only": thought.id}
     browser.fill("governance.answer_thoughts", {"reason": "It costs too much."}, **where)
     assert (thought.reason_en, getattr(thought, kind)) == ("It costs too much.", part)
+
+
+@pytest.mark.parametrize("is_own", [True, False])
+def test_only_a_colleagues_later_rewording_stops_publishing(browser, another_browser, make, is_own):
+    consultation = make.Consultation(opens_on=days(-9).date(), closes_on=days(-2).date())
+    thought = make.ConsultationAnswer(
+        response=make.ConsultationResponse(consultation=consultation, sent_at=days(-3)),
+        question=make.ConsultationQuestion(consultation=consultation),
+        outcome=ThoughtOutcome.PARTLY, reason_en="Too dear.",
+    )  # fmt: skip
+    browser.sign_in(make.staff("membership"))
+    another_browser.sign_in(make.staff("membership"))
+    id, publish = consultation.id, "governance.publish_consultation_answers"
+    page = browser.get("governance.consultation", id=id)
+    seen = {"seen": page.select_one("[name=seen]")["value"]}
+    writer = browser if is_own else another_browser
+    writer.fill("governance.answer_thoughts", {"reason": "Half a sen"}, id=id, only=thought.id)
+    page = browser.send(publish, seen, id=id, expect=302 if is_own else 409)
+    if not is_own:
+        assert "Somebody changed what became of a thought" in page.text
+        assert consultation.state is ConsultationState.PUBLISHED
+        browser.press("governance.consultation", "Publish what became of it", id=id)
+    assert consultation.state is ConsultationState.ANSWERED

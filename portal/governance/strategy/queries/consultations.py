@@ -12,8 +12,10 @@ from sqlalchemy.orm import contains_eager, joinedload, selectinload
 from portal.core.errors import present
 from portal.extensions import db
 from portal.governance.strategy import rules
+from portal.governance.strategy.audit_actions import ConsultationAuditAction
 from portal.models import (
     Actor,
+    AuditEvent,
     BodySeat,
     Consultation,
     ConsultationAnswer,
@@ -36,6 +38,7 @@ from portal.models import (
 from portal.models.members.membership import counts_now
 from portal.platform import cluster
 from portal.platform.paging import Order, PageOfRows, page
+from portal.platform.versions import short_hash
 
 #: So many thoughts are answered at once at most, and shown to choose from.
 AT_ONCE = 25
@@ -320,6 +323,17 @@ def unanswered_thought(consultation: Consultation) -> bool:
         )
     )
     return db.session.scalar(query.limit(1)) is not None
+
+
+def outcomes_fingerprint(consultation: Consultation, *, actor: Actor) -> str:
+    """Return a short hash that changes when anybody else says what became of a thought."""
+    by_others = select(AuditEvent.seq).where(
+        AuditEvent.subject_type == Consultation.__tablename__,
+        AuditEvent.subject_id == consultation.id,
+        AuditEvent.action == ConsultationAuditAction.HANDLED.value,
+        AuditEvent.actor_id != actor.id,
+    )
+    return short_hash(db.session.scalar(by_others.order_by(AuditEvent.seq.desc()).limit(1)))
 
 
 def thought(id: UUID, *, actor: Actor | None) -> ConsultationAnswer:

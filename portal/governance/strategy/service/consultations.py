@@ -53,6 +53,9 @@ ASKED_ELSEWHERE = Sentence(
 CHANGED = Sentence(
     N_("The consultation was changed since you opened this page. Read it once more, then publish.")
 )
+REWORDED = Sentence(
+    N_("Somebody changed what became of a thought. Read the thoughts once more, then publish.")
+)
 OPENED = Sentence(N_("It is open already: the first day stays what it was."))
 NOT_PAST = Sentence(N_("Choose a day that is not past."))
 TODAY_COUNTS = Sentence(N_("Somebody may be answering. Choose today or a later day."))
@@ -362,12 +365,16 @@ def store_tallies(consultation: Consultation) -> None:
     consultation.tallies = {str(id): sorted(counts.items()) for id, counts in tallies.items()}
 
 
-def publish_answers(consultation: Consultation, *, actor: Actor, now: datetime) -> None:
+def publish_answers(
+    consultation: Consultation, *, seen: str | None = None, actor: Actor, now: datetime
+) -> None:
     """Let everybody read what became of each thought; their givers are told by mail, once."""
     lock(consultation)
     if queries.unanswered_thought(consultation):
         raise Refused(UNANSWERED)
     step = CONSULTATION.make("answer", consultation, actor=actor, now=now)
+    if seen and seen != queries.outcomes_fingerprint(consultation, actor=actor):
+        raise Refused(REWORDED)
     store_tallies(consultation)
     about = About(step=step)
     audit.record(ConsultationAuditAction.ANSWERED, consultation, actor=actor, now=now, about=about)

@@ -60,9 +60,9 @@ def consultation(consultation: Consultation) -> ResponseReturnValue:
     moves = {move.name for move in CONSULTATION.open_to(consultation, actor=actor)} if actor else ()
     will_write = "publish" in moves and consultation.asks_members
     return render_template(
-        "governance/consultations/consultation.html",
+        "governance/consultations/consultation.html", fingerprint=rules.fingerprint(consultation),
         consultation=consultation, phase=phase, over=over, writes=writes, moves=moves,
-        fingerprint=rules.fingerprint(consultation),
+        outcomes=answers and queries.outcomes_fingerprint(consultation, actor=current_actor()),
         own=queries.own_responses([consultation], actor=actor)[consultation.id] if actor else (),
         turnout=queries.turnout(consultation) if over or writes else None,
         charts=charts(consultation, queries.tallies(consultation)) if over else (),

@@ -60,6 +60,7 @@ def answer_thoughts(consultation: Consultation, form: VerdictForm) -> ResponseRe
 @allows(policy.consults, on=queries.consultation)
 def publish_consultation_answers(consultation: Consultation) -> ResponseReturnValue:
     """Publish what became of each thought, and tell who gave them."""
-    service.publish_answers(consultation, actor=current_actor(), now=request_time())
+    seen = request.form.get("seen")
+    service.publish_answers(consultation, seen=seen, actor=current_actor(), now=request_time())
     flash(_("It is published, and whoever gave a thought gets a letter."), "good")
     return redirect(url_for(".consultation", id=consultation.id))
