@@ -260,16 +260,6 @@ def was_archived(article: Article) -> bool:
     return latest == NewsAction.ARCHIVED.value
 
 
-def details_saved_by(article: Article) -> UUID | None:
-    """Return who saved the details of an article last."""
-    editors = select(AuditEvent.actor_id).where(
-        AuditEvent.subject_type == Article.__tablename__,
-        AuditEvent.subject_id == article.id,
-        AuditEvent.action == NewsAction.SETTLED.value,
-    )
-    return db.session.scalar(editors.order_by(AuditEvent.seq.desc()).limit(1))
-
-
 def waiting_for_editors() -> Sequence[Row[UUID, ArticleState, datetime, str, str | None]]:
     """Return what waits for an editor, the longest first: proposals and articles in review.
 

@@ -53,7 +53,7 @@ def publish(
 
     `number` is the version that the editor has read, `seen` whom it was for then.
     """
-    require_seen(article, number, seen, actor=actor)
+    require_seen(article, number, seen)
     require_complete(article)
     step = ARTICLE.make("publish", article, actor=actor, now=now)
     article.published_at = article.updated_at = at or now
@@ -95,12 +95,10 @@ def require_newest(article: Article, number: int | None) -> None:
         raise Mistake("number", WRITTEN_MEANWHILE)
 
 
-def require_seen(article: Article, number: int | None, seen: str | None, *, actor: Actor) -> None:
-    """Refuse a text or readers that changed since the editor looked, unless they saved it last."""
-    if queries.newest_version(article).by_id != actor.id:
-        require_newest(article, number)
-    has_other_readers = seen and seen != rules.readers_fingerprint(article)
-    if has_other_readers and queries.details_saved_by(article) != actor.id:
+def require_seen(article: Article, number: int | None, seen: str | None) -> None:
+    """Refuse a text or readers that changed since the editor looked."""
+    require_newest(article, number)
+    if seen and seen != rules.readers_fingerprint(article):
         raise Mistake("seen", OTHER_READERS)
 
 
@@ -119,7 +117,7 @@ def publish_version(
     """
     if reason := rules.why_no_new_version(article):
         raise Refused(reason)
-    require_seen(article, number, seen, actor=actor)
+    require_seen(article, number, seen)
     require_complete(article)
     article.live_number, article.edited_at = article.number, now
     if not small and rules.is_out(article, now=now):

@@ -93,16 +93,13 @@ def test_nobody_publishes_for_readers_that_another_chose_since(desk, other, open
     assert article.live_number == article.number
 
 
-@pytest.mark.parametrize(
-    ("is_own", "endpoint", "change"),
-    [
-        (True, "news.edit_details", {"audience": "public"}),
-        (True, "news.edit_text", {"body": "My own words"}),
-        (False, "news.edit_details", {"byline": "Kari Nes"}),
-    ],
-)
-def test_own_edits_and_other_details_stop_nothing(desk, other, opened, is_own, endpoint, change):
+def test_other_details_stop_nothing(desk, other, opened):
     article, address, answers = opened
-    (desk if is_own else other).fill(endpoint, change, id=article.id)
+    other.fill("news.edit_details", {"byline": "Kari Nes"}, id=article.id)
     desk.open("POST", address, data=answers, expect=302)
     assert article.live_number == article.number
+
+
+def test_the_page_that_publishes_names_the_readers(desk, opened):
+    article, address, _answers = opened
+    assert desk.open("GET", address).select_one(".facts dd").text == article.audience.label
