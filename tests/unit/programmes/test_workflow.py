@@ -284,8 +284,13 @@ LIVES = {
             ("held", "discount"): ("team", "missed"),
             ("missed", "discount"): ("team", "missed"),
         },
-        {"hold": BEGUN, "miss": BEGUN, "count": DISPUTED, "discount": DISPUTED,
-         "call_off": DISPUTED},
+        {
+            "hold": BEGUN,
+            "miss": BEGUN,
+            "count": DISPUTED,
+            "discount": DISPUTED,
+            "call_off": DISPUTED,
+        },
     ),
 }
 
