@@ -122,7 +122,7 @@ def resolve_dispute(
         if version is not None:
             theirs = {"counts": decided.value, "reason": session.reason, "minutes": session.minutes}
             require_version(session, version, theirs=theirs)
-    if seen and seen != reports_fingerprint(session):
+    elif seen and seen != reports_fingerprint(session):
         raise Mistake("seen", REPORTED_SINCE)
     make("discount" if counts.absent else "count", session, counts, actor=actor, now=now)
     session.reason, session.minutes = reason, minutes

@@ -122,3 +122,12 @@ def test_staff_read_an_answer_that_came_while_they_wrote(browser, another_browse
     assert hour.state is SessionState.MISSED
     browser.send("mentors.settle", data_to_submit(page.select_one("main form")), id=hour.id)
     assert (hour.state, hour.reason) == (SessionState.HELD, "We phoned.")
+
+
+def test_a_colleagues_other_length_is_no_answer_of_a_side(browser, another_browser, make, hour):
+    opened = data_to_submit(browser.get("mentors.settle", id=hour.id).select_one("main form"))
+    another_browser.sign_in(make.staff("programmes"))
+    another_browser.fill("mentors.settle", HELD | {"minutes": "45"}, id=hour.id)
+    page = browser.send("mentors.settle", opened | HELD | {"minutes": "30"}, id=hour.id, expect=409)
+    browser.send("mentors.settle", data_to_submit(page.select_one("main form")), id=hour.id)
+    assert hour.minutes == 30
