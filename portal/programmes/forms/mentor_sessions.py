@@ -175,9 +175,7 @@ class PlanSessionForm(AppointmentForm):
 class CancelSessionForm(BlankForm):
     """Why a time is cancelled, and whether another company may have it."""
 
-    reason = Prose(
-        _("Why?"), description=_("The other side reads it."), validators=[Optional(), TEXT]
-    )
+    reason = Prose(_("Why?"), description=_("Both sides read it."), validators=[Optional(), TEXT])
     reopen = BooleanField(_("Another company can book this time"))
 
     @classmethod

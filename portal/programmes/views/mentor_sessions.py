@@ -152,7 +152,7 @@ def cancel(session: MentorSession, form: CancelSessionForm) -> ResponseReturnVal
     if session.starts_at > request_time():
         flash_told_of_session(session, _("Cancelled. The other side is told."))
     else:
-        flash(_("The time is taken back."))
+        flash(_("Cancelled. Nobody gets an e-mail."))
     return redirect_to_session(session)
 
 

@@ -131,3 +131,9 @@ def test_a_colleagues_other_length_is_no_answer_of_a_side(browser, another_brows
     page = browser.send("mentors.settle", opened | HELD | {"minutes": "30"}, id=hour.id, expect=409)
     browser.send("mentors.settle", data_to_submit(page.select_one("main form")), id=hour.id)
     assert hour.minutes == 30
+
+
+def test_staff_learn_who_reads_why_it_was_called_off(browser, hour):
+    assert "Both sides read it." in browser.get("mentors.cancel", id=hour.id).main.text
+    browser.fill("mentors.cancel", {"reason": "Snow."}, id=hour.id)
+    assert "Cancelled. Nobody gets an e-mail." in browser.get("mentors.session", id=hour.id).text
