@@ -19,7 +19,7 @@ WRITTEN_MEANWHILE = Sentence(
     N_("Somebody wrote another version meanwhile. Go back and read it before you publish it.")
 )
 OTHER_READERS = Sentence(
-    N_("Somebody changed who can read the article. Go back and check it before you publish it.")
+    N_("Somebody changed who can read the article. Check “For whom” above before you publish.")
 )
 
 

@@ -88,6 +88,7 @@ def test_nobody_publishes_for_readers_that_another_chose_since(desk, other, open
         answers = on_screen(desk) | {"at": ""}
     page = desk.open("POST", address, data=answers, expect=422)
     assert "Somebody changed who can read" in page.select_one(".errors").text
+    assert "Check “For whom” above" in page.select_one(".errors").text
     assert article.live_number != article.number
     desk.open("POST", address, data=on_screen(desk), expect=302)
     assert article.live_number == article.number
