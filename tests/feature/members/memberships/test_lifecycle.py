@@ -433,6 +433,7 @@ def test_the_list_of_exclusions_says_what_each_day_is(browser, make, member):
     browser.fill("members.exclude", {"reason": "Broke the statutes."}, slug=slug)
     page = browser.get("members.exclusions_list")
     assert page.select_one(".rows .when").text.startswith("Proposed 10")
+    assert "to take effect on 10" in page.select_one(".rows").text
 
 
 def test_the_day_or_the_reason_of_an_end_is_corrected_alone(browser, make, member):
