@@ -67,3 +67,8 @@ def test_whoever_was_added_by_others_accepts_them_with_the_first_password(
     assert len(session.scalars(select(ConsentEvent).filter_by(person_id=person.id)).all()) == 2
     work()
     assert letters(person.email)[-1].subject == "Your password is set"
+
+
+def test_the_texts_open_beside_a_refused_sign_up(browser):
+    page = browser.send("members.sign_up", NEW, expect=422)
+    assert [link["href"] for link in page.select("main a[target=_blank]")] == ["/privacy", "/terms"]
