@@ -72,3 +72,24 @@ def test_whoever_was_added_by_others_accepts_them_with_the_first_password(
 def test_the_texts_open_beside_a_refused_sign_up(browser):
     page = browser.send("members.sign_up", NEW, expect=422)
     assert [link["href"] for link in page.select("main a[target=_blank]")] == ["/privacy", "/terms"]
+
+
+@pytest.mark.parametrize("mistake", [{"password": "short"}, {"accepts": ""}])
+def test_another_mistake_does_not_hide_the_change(browser, rewritten, mistake):
+    seen = browser.get("members.sign_up").select_one("[name=texts]")["value"]
+    rewritten("terms")
+    page = browser.send("members.sign_up", NEW | {"texts": seen} | mistake, expect=422)
+    assert "have changed since you opened this page" in page.select_one("#accepts-error").text
+    assert not page.select("[name=accepts][checked]")
+
+
+def test_nor_does_a_weak_first_password(browser, make, work, letters, rewritten):
+    person = make.Person(password_hash=None, last_signed_in_at=None)
+    browser.fill("members.forgotten", {"email": person.email})
+    work()
+    token = path_in(letters(person.email)[-1], "/reset/").split("/")[-1]
+    seen = browser.get("members.reset", token=token).select_one("[name=accepts]")["value"]
+    rewritten("terms")
+    answers = {"accepts": seen, "password": "short"}
+    page = browser.send("members.reset", answers, token=token, expect=422)
+    assert "have changed since you opened this page" in page.main.text

@@ -18,7 +18,7 @@ from portal.members.accounts.forms.fields import (
     require_strong_password,
 )
 from portal.members.accounts.forms.sign_up_browser import signed_up_in_this_browser
-from portal.members.accounts.forms.texts import TextsField
+from portal.members.accounts.forms.texts import TextsField, texts_unchanged
 from portal.members.accounts.service import accounts
 from portal.members.accounts.service.accounts import WRONG_PASSWORD
 from portal.models import Person
@@ -41,7 +41,7 @@ class SignUpForm(Form):
     password = new_password_field(_("A password"))
     accepts = BooleanField(
         _("I have read the privacy notice and accept the terms"),
-        [InputRequired(_("To have an account you must accept the terms."))],
+        [texts_unchanged, InputRequired(_("To have an account you must accept the terms."))],
     )
     texts = TextsField()
     key = FormKey()
@@ -161,7 +161,7 @@ class ResetForm(Form):
     """Choose a new password with the link of a letter."""
 
     password = new_password_field(_("Your new password"))
-    accepts = TextsField()
+    accepts = TextsField(validators=[texts_unchanged])
     password_hash = ""
     own_words: tuple[str, ...] = ()
 

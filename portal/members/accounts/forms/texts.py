@@ -2,10 +2,12 @@
 
 from uuid import UUID
 
-from wtforms import HiddenField
+from wtforms import Field, Form, HiddenField
+from wtforms.validators import StopValidation
 
 from portal.members.accounts.queries.current_texts import current_texts
-from portal.members.accounts.service.accounts import is_hex
+from portal.members.accounts.service.accounts import NEWER, is_hex
+from portal.platform.language import translate_sentence
 from portal.web.forms.fields import DisplayValue
 
 
@@ -21,3 +23,11 @@ class TextsField(DisplayValue, HiddenField):  # type: ignore[misc]  # WTForms ha
         """The versions that whoever sent the form was shown."""
         sent = str(self.raw_data[0]).split() if self.raw_data else []
         return frozenset(UUID(hex) for hex in sent if is_hex(hex))
+
+
+def texts_unchanged(form: Form, accepts: Field) -> None:
+    """Name changed texts beside other mistakes: the page that comes back carries the new ones."""
+    shown = next(field for field in form if isinstance(field, TextsField)).revision_ids
+    if shown and shown != set(current_texts()):
+        accepts.data = None
+        raise StopValidation(translate_sentence(NEWER))
