@@ -222,8 +222,9 @@ class SeenVersion(EditedVersion):
     current: int | None = None
 
     def display_value(self) -> str:
-        """Show the version of the terms that stand on the page now."""
-        return "" if self.current is None else str(self.current)
+        """Keep what was sent, until the form has said that it changed."""
+        version = self.current if self.errors or self.data is None else self.data
+        return "" if version is None else str(version)
 
 
 class SeenFingerprint(DisplayValue, HiddenField):  # type: ignore[misc]  # WTForms has no type hints

@@ -40,6 +40,17 @@ def test_nobody_is_bound_to_a_price_that_they_have_not_seen(browser, make, sessi
     assert (only(session).price_ore, only(session).wish) == (900_00, WISH["wish"])
 
 
+def test_another_mistake_does_not_hide_a_new_price(browser, make, session, member, item):
+    browser.sign_in(make.colleague(member[0], "administrator"), now=NOW)
+    free = data_to_submit(browser.get("initiatives.ask", id=item.id).select_one("main form"))
+    item.price_ore, item.vat_code = 900_00, VatCode.STANDARD
+    session.flush()
+    page = browser.send("initiatives.ask", free | {"wish": ""}, id=item.id, expect=422)
+    corrected = data_to_submit(page.select_one("main form")) | WISH
+    page = browser.send("initiatives.ask", corrected, id=item.id, expect=422)
+    assert "The offer was changed" in page.select_one(".errors").text
+
+
 def test_a_request_keeps_the_tax_of_its_day(browser, make, session, member, item):
     item.price_ore, item.vat_code = 900_00, VatCode.STANDARD
     ask(browser, make, member, item)
