@@ -1,8 +1,8 @@
 """Snapshots of a database, which restore only what was written to."""
 
-import os
 from collections.abc import Iterator
 from contextlib import contextmanager
+from pathlib import Path
 from typing import Protocol
 
 from sqlalchemy import Connection, text
@@ -56,26 +56,17 @@ def take_snapshot(database: Database) -> Snapshot:
 
 
 class FileSnapshot:
-    """A copy of an SQLite file; a write shows as a WAL file or a newer modification time."""
+    """A copy of an SQLite file, which does not tell what table was written to."""
 
-    def __init__(self, database: Database, file: os.PathLike[str]) -> None:
-        self.database, self.file = database, os.fspath(file)
-        database.save_empty_copy(database.file)
-        self.backdate()
-
-    def backdate(self) -> None:
-        """Set an old modification time, so that a write shows however coarse the clock is."""
-        os.utime(self.file, (1, 1))
+    def __init__(self, database: Database, file: Path) -> None:
+        self.database, self.copy = database, database.keep_rows(file)
 
     def touched_tables(self) -> set[str]:
-        log = f"{self.file}-wal"
-        logged = os.path.exists(log) and os.path.getsize(log)
-        return set(NAMES) if logged or os.stat(self.file).st_mtime_ns != 10**9 else set()
+        return set(NAMES) if self.copy.has_changed() else set()
 
     def restore(self) -> None:
-        if self.touched_tables():
+        if self.copy.has_changed():
             self.database.clear()
-            self.backdate()
 
 
 class TableSnapshot:

@@ -19,6 +19,7 @@ from portal.models import Base
 from portal.platform import database, sqlite
 from portal.site.jobs import update_statistics
 from tests.support.compile_caches import TEMPLATES, CachedRule
+from tests.support.sqlite_snapshot import SQLiteSnapshot
 
 Flask.url_rule_class = CachedRule
 
@@ -119,28 +120,32 @@ class Database:
         speed_up(self.app)
         create_tables(self.app)
         self.file = Path(url.removeprefix("sqlite:///")) if url.startswith("sqlite") else None
+        self.snapshot: SQLiteSnapshot | None = None
         if self.file:
-            self.save_empty_copy(self.file)
+            self.keep_rows(self.file)
+            self.close()
 
-    def save_empty_copy(self, file: Path) -> None:
-        """Keep a copy of the empty database."""
-        with self.app.app_context(), db.engine.connect() as connection:
-            connection.exec_driver_sql("PRAGMA wal_checkpoint(TRUNCATE)")
+    def keep_rows(self, file: Path) -> SQLiteSnapshot:
+        """Make what an SQLite file holds now that which `clear` goes back to."""
         self.close()
-        shutil.copyfile(file, file.with_suffix(".empty"))
+        self.snapshot = SQLiteSnapshot(file)
+        return self.snapshot
 
     def close(self) -> None:
         """Close every connection."""
         with self.app.app_context():
             db.engine.dispose()
+        if self.snapshot:
+            self.snapshot.close()
 
     def clear(self) -> None:
-        """Empty every table. On SQLite the file is put back, since some tables refuse to delete."""
-        if self.file:
-            self.close()
-            for side in ("-wal", "-shm"):
-                self.file.with_name(self.file.name + side).unlink(missing_ok=True)
-            shutil.copyfile(self.file.with_suffix(".empty"), self.file)
+        """Empty every table. On SQLite a copy is put back, since some tables refuse to delete."""
+        if self.snapshot:
+            with self.app.app_context():
+                assert not db.engine.pool.checkedout(), "a test left a connection open"
+            if not self.snapshot.has_same_schema():
+                self.close()
+            self.snapshot.restore()
             return
         with self.app.app_context(), db.engine.begin() as connection:
             connection.execute(text("SET LOCAL lock_timeout = '10s'"))

@@ -29,7 +29,7 @@ class DemoPortal:
         """Yield a copy, with its files, for a test that changes it."""
         self.database.close()
         own = folder / "invented"
-        shutil.copytree(self.folder, own, ignore=shutil.ignore_patterns("*.db*", "*.empty"))
+        shutil.copytree(self.folder, own, ignore=shutil.ignore_patterns("*.db*", "*.copy*"))
         with temporary_database(server, own, like=self.url) as url:
             database = Database(url, own)
             yield database

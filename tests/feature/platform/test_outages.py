@@ -45,6 +45,7 @@ def fill_disk(app, dialect) -> Iterator[Callable[..., None]]:
     event.listen(engine, "checkout", limit)
     yield fill
     event.remove(engine, "checkout", limit)
+    engine.dispose()  # its connections keep their limit
 
 
 def test_with_a_full_disk_people_read_on_and_are_told(browser, make, fill_disk):

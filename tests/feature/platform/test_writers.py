@@ -67,12 +67,15 @@ def test_a_writer_waits_five_seconds_for_another(app, session):
         db.session.rollback()
 
 
-def test_who_waits_too_long_is_asked_to_try_again(app, organisation, monkeypatch, make, browser):
+def test_who_waits_too_long_is_asked_to_try_again(
+    app, organisation, monkeypatch, make, browser, request
+):
     monkeypatch.setattr(sqlite, "PATIENCE", 0.05)
     browser.sign_in(make.Person())
     with app.app_context():
         db.engine.dispose()  # so that the connections to come are impatient ones
         engine = db.engine
+    request.addfinalizer(engine.dispose)  # and those of the next test are not
     rename = update(Organisation).values(standfirst="somebody else's")
     with engine.connect().execution_options(writing=True) as other, other.begin():
         other.execute(rename)
