@@ -48,6 +48,16 @@ FOREIGN_CURRENCIES = {
         "CNY": "yuan|renminbi",
     }.items()
 }
+#: Signs and short names of rarer currencies. Their codes may be words, and count in capitals only.
+RARE_CURRENCIES = {
+    "ILS": re.compile(r"₪|s[hj]ekel"),
+    "INR": re.compile(r"₹|\brup(?:ees?|i|ier)\b"),
+    "KRW": re.compile(r"₩"),
+    "RUB": re.compile(r"₽|\bro?ub(?:les?|el|ler)\b"),
+    "THB": re.compile(r"฿|\bbaht\b"),
+    "TRY": re.compile(r"₺|\blira\b"),
+    "UAH": re.compile(r"₴|hryvn"),
+}
 #: What may be the code of a rarer currency: in capitals, or alone in brackets.
 POSSIBLE_CODE = re.compile(r"(?<![^\W\d_])[kmtKMT]?([A-Z]{3})(?![^\W\d_])|\(([A-Za-z]{3})\)")
 #: Codes of currencies that are far more often words.
@@ -128,6 +138,7 @@ def foreign_currencies(text: str) -> set[str]:
     common = {code for code, name in FOREIGN_CURRENCIES.items() if name.search(text)}
     lowered = text.casefold()
     rare = {code for name, code in _full_names().items() if name in lowered}
+    rare = rare or {code for code, name in RARE_CURRENCIES.items() if name.search(lowered)}
     return common | rare | (codes & _foreign_codes())
 
 
