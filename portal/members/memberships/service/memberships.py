@@ -272,9 +272,10 @@ def end_membership(
     note: str = "",
     version: int | None = None,
 ) -> None:
-    """End a membership; `ends_on` is the first day without it. A notice given before is void.
+    """End a membership; `ends_on` is the first day without it.
 
-    An organisation that is excluded or dissolved loses the membership that would follow, too.
+    A notice given before stays with a resignation, and is void with any other reason. An
+    organisation that is excluded or dissolved loses the membership that would follow, too.
     """
     require_membership_staff(actor=actor)
     lock_organisation(membership.organisation)  # no next membership is started meanwhile
@@ -289,8 +290,10 @@ def end_membership(
         if reason in (EndReason.EXCLUDED, EndReason.DISSOLVED):
             at_once = min(ends_on, cluster.today(now=now))
             end_membership(following, at_once, reason=reason, note=note, actor=actor, now=now)
+    if not (membership.notice_given_on and reason is EndReason.RESIGNED):
+        membership.end_note, membership.notice_given_on = "", None
     membership.ends_on, membership.end_reason = ends_on, reason
-    membership.end_note, membership.notice_given_on = note, None
+    membership.end_note = note or membership.end_note
     shown = "" if reason is EndReason.EXCLUDED else note  # all staff and colleagues read this line
     record(MemberAction.MEMBERSHIP_ENDED, membership, note=shown, actor=actor, now=now)
 

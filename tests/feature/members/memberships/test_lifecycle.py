@@ -83,6 +83,35 @@ def test_whoever_ends_a_membership_reads_of_the_end_that_it_has(browser, make, s
     assert "2026: Excluded. What you enter" in page.select_one(".banner").text
 
 
+@pytest.mark.parametrize("ends_on", ["2027-01-01", "2026-09-01"])
+def test_a_notice_and_its_reason_stay_when_staff_save_its_day(browser, make, member, ends_on):
+    row = member(YEAR)
+    where, chair = {"slug": row.organisation.slug}, make.colleague(row.organisation)
+    browser.sign_in(chair)
+    browser.fill("members.resign", {"why": "We move to Oslo.", "sure": "y"}, **where)
+    browser.sign_in(make.staff("membership"))
+    page = browser.get("members.end_membership", **where)
+    assert "Choosing another reason replaces the notice." in page.main.text
+    browser.fill("members.end_membership", {"ends_on": ends_on}, **where)
+    assert row.ends_on == date.fromisoformat(ends_on)
+    assert (row.notice_given_on, row.end_note) == (date(2026, 6, 10), "We move to Oslo.")
+    browser.sign_in(chair)
+    browser.press("members.membership", "Take the notice back", **where)
+    assert row.ends_on is None
+
+
+def test_an_end_for_another_reason_replaces_a_notice(browser, make, member):
+    row = member(YEAR)
+    where, chair = {"slug": row.organisation.slug}, make.colleague(row.organisation)
+    browser.sign_in(chair)
+    browser.fill("members.resign", {"why": "We move to Oslo.", "sure": "y"}, **where)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.end_membership", {"reason": "dissolved"}, **where)
+    assert (row.notice_given_on, row.end_note) == (None, "")
+    browser.sign_in(chair)
+    browser.send("members.withdraw_notice", expect=409, **where)
+
+
 def test_a_membership_entered_by_mistake_goes_with_its_only_period(
     browser, session, make, member, letters
 ):
