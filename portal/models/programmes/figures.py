@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date, datetime
 from decimal import Decimal
+from typing import Any
 from uuid import UUID
 
 from sqlalchemy import (
@@ -105,7 +106,8 @@ class FigureRequest(Row):
     asked. `months` are those since its first day, or since its last for what is asked `AFTERWARDS`.
     `contact` is who got the link last; `contact_email` has the colleagues who were to
     take over, with spaces between them, the last one last.
-    `question` is what staff ask back, and `reply` what the company writes about it.
+    `question` is what staff ask back, and `reply` what the company writes about it;
+    `earlier_replies` has the same two of each time before, the oldest first.
     `asks_fate` is whether “Alive or sold” is asked; staff and registers can give a `fate` anyway.
     `withdrawn` says that it was last waived because its cause was undone.
     `asked_again_at` is when staff last did so: no request made before that replaces this one.
@@ -167,6 +169,7 @@ class FigureRequest(Row):
     contact_email: Mapped[str] = mapped_column(default="")
     question: Mapped[str] = mapped_column(default="")
     reply: Mapped[str] = mapped_column(default="")
+    earlier_replies: Mapped[list[Any] | None]
     asked_again_at: Mapped[datetime | None]
     answered_at: Mapped[datetime | None]
     accepted_at: Mapped[datetime | None]

@@ -205,6 +205,9 @@ def ask_back(request: FigureRequest, question: str, *, actor: Actor, now: dateti
     lock_consent(request)
     lock(request)
     FIGURES.make("return", request, actor=actor, now=now)
+    if request.reply:
+        earlier = {"question": request.question, "reply": request.reply}
+        request.earlier_replies = [*(request.earlier_replies or ()), earlier]
     request.question, request.reply = question, ""
     extend_deadline(request, today(now=now) + 2 * SILENT_AFTER)
     record(FigureAction.RETURNED, request, actor=actor, now=now)
