@@ -142,10 +142,12 @@ class Database:
         """Empty every table. On SQLite a copy is put back, since some tables refuse to delete."""
         if self.snapshot:
             with self.app.app_context():
-                assert not db.engine.pool.checkedout(), "a test left a connection open"
-            if not self.snapshot.has_same_schema():
+                is_in_use = db.engine.pool.checkedout()  # as by a request that a browser left
+            if is_in_use or not self.snapshot.has_same_schema():
                 self.close()
-            self.snapshot.restore()
+                self.snapshot.replace_file()
+            else:
+                self.snapshot.restore()
             return
         with self.app.app_context(), db.engine.begin() as connection:
             connection.execute(text("SET LOCAL lock_timeout = '10s'"))
