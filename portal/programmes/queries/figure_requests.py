@@ -297,6 +297,15 @@ def plan_of(programme_id: UUID) -> Sequence[PlannedFigure]:
     return plans(PlannedFigure.programme_id == programme_id).get(programme_id, [])
 
 
+def unasked_figures_of_end(request: FigureRequest) -> Sequence[Figure]:
+    """Return what the programme asks at the end and a request of that moment lacks."""
+    if request.moment is not FigureMoment.END:
+        return ()
+    plan = plan_of(present(request.participation).cohort.programme_id)
+    at_end = [each.figure for each in plan if each.figure and each.at_end]
+    return [figure for figure in at_end if figure not in request.figures]
+
+
 def plans(*conditions: ColumnElement[bool]) -> Plans:
     """Return what programmes ask for, by programme."""
     statement = (

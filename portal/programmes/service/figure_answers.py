@@ -34,6 +34,7 @@ from portal.programmes.queries.portfolio import waits_for
 from portal.programmes.queries.portfolio_scope import is_in_scope
 from portal.programmes.rules.figure_times import OVER, SILENT_AFTER, STILL_ASKED, without_consent
 from portal.programmes.service.figure_requests import (
+    add_figures_of_end,
     ask_again,
     extend_deadline,
     record,
@@ -209,6 +210,8 @@ def ask_back(request: FigureRequest, question: str, *, actor: Actor, now: dateti
         earlier = {"question": request.question, "reply": request.reply}
         request.earlier_replies = [*(request.earlier_replies or ()), earlier]
     request.question, request.reply = question, ""
+    if request.moment is FigureMoment.END:  # it may have been answered as a quarter
+        add_figures_of_end(request)
     extend_deadline(request, today(now=now) + 2 * SILENT_AFTER)
     record(FigureAction.RETURNED, request, actor=actor, now=now)
     write_to_company(request, letters.question_letters, now=now)

@@ -399,15 +399,14 @@ def count_as_end(last_day: date, *whose: ColumnElement[bool]) -> None:
     )
     for request in db.session.scalars(requests.order_by(FigureRequest.id).with_for_update()):
         request.moment, request.months = FigureMoment.END, 0
-        if request.state is FigureRequestState.OPEN:
+        if request.state in queries.UNANSWERED:
             add_figures_of_end(request)
 
 
 def add_figures_of_end(request: FigureRequest) -> None:
-    """Let an open request ask also for what the programme asks at the end."""
+    """Let a request of the end ask also for what the programme asks then."""
+    request.figures.extend(queries.unasked_figures_of_end(request))
     plan = queries.plan_of(present(request.participation).cohort.programme_id)
-    at_end = [each.figure for each in plan if each.figure and each.at_end]
-    request.figures += [figure for figure in at_end if figure not in request.figures]
     request.asks_fate |= all(each.at_end for each in plan if not each.figure)
 
 

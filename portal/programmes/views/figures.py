@@ -110,6 +110,7 @@ def figure_request(sheet: FigureSheet) -> ResponseReturnValue:
         figure_request=sheet.request,
         source=queries.source_of_answer(sheet.request),
         moves={move.name for move in moves if not move.unless(sheet.request, now=request_time())},
+        unasked=queries.unasked_figures_of_end(sheet.request),
         resend=KeyedButton(),
         timeline=replace(timeline, rows=rows),
     )

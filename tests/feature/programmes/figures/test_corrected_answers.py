@@ -128,6 +128,23 @@ def test_a_corrected_last_day_keeps_the_figures_of_the_end(
     assert "employees" in [figure.key for figure in end.figures]
 
 
+def test_asking_back_gets_the_figures_of_the_end_that_an_answered_quarter_lacks(
+    browser, session, place, quarterly_grants, on, answer_on, portfolio
+):
+    answer_on((2026, 6, 2), {"figure_grants_raised": "70"})  # it asks for grants alone
+    june = on(2026, 6, 20)
+    assert not browser.get("programmes.figure_request", id=june.id).select("main .banner")
+    browser.fill("programmes.leave_cohort", {"reason": "No time."}, id=place.id)
+    browser.fill("programmes.correct_days", {"left_on": "2026-05-20"}, id=place.id)
+    page = browser.get("programmes.figure_request", id=june.id)
+    assert "Employees" in [each.text for each in page.select("main .banner li")]
+    browser.fill("programmes.ask_back", {"question": "How many are you?"}, id=june.id)
+    browser.fill("figures.answer", {"figure_employees": "5"}, token=newest_link(session))
+    assert not browser.get("programmes.figure_request", id=june.id).select("main .banner li")
+    assert "3 → 5 jobs" in portfolio()
+    assert "70 since the start" in portfolio()
+
+
 def test_a_figure_that_was_thrown_out_does_not_return_as_same_as_before(
     browser, session, link, on, answer_on, portfolio
 ):
