@@ -10,7 +10,11 @@ depends_on = None
 
 
 def upgrade() -> None:
-    op.add_column("figure_request", sa.Column("earlier_replies", sa.JSON()))
+    column = sa.Column("earlier_replies", sa.JSON(), nullable=False, server_default="[]")
+    with op.batch_alter_table("figure_request") as batch:
+        batch.add_column(column)
+    with op.batch_alter_table("figure_request") as batch:
+        batch.alter_column("earlier_replies", server_default=None)
 
 
 def downgrade() -> None:

@@ -169,7 +169,7 @@ class FigureRequest(Row):
     contact_email: Mapped[str] = mapped_column(default="")
     question: Mapped[str] = mapped_column(default="")
     reply: Mapped[str] = mapped_column(default="")
-    earlier_replies: Mapped[list[Any] | None]
+    earlier_replies: Mapped[list[Any]] = mapped_column(default=list)
     asked_again_at: Mapped[datetime | None]
     answered_at: Mapped[datetime | None]
     accepted_at: Mapped[datetime | None]

@@ -208,7 +208,7 @@ def ask_back(request: FigureRequest, question: str, *, actor: Actor, now: dateti
     FIGURES.make("return", request, actor=actor, now=now)
     if request.reply:
         earlier = {"question": request.question, "reply": request.reply}
-        request.earlier_replies = [*(request.earlier_replies or ()), earlier]
+        request.earlier_replies = [*request.earlier_replies, earlier]
     request.question, request.reply = question, ""
     if request.moment is FigureMoment.END:  # it may have been answered as a quarter
         add_figures_of_end(request)

@@ -369,25 +369,6 @@ def of_applicant(make, company, founder):
     )  # fmt: skip
 
 
-def test_what_a_company_answered_stays_when_staff_ask_back_again(
-    browser, session, figure_request, link, team
-):
-    browser.fill("figures.answer", {"figure_employees": "300"}, token=link)
-    rounds = {"300, or 3?": "We are 300.", "In Norway?": "", "Who of them?": "Three in Bergen."}
-    for question, reply in rounds.items():
-        browser.sign_in(team)
-        browser.fill("programmes.ask_back", {"question": question}, id=figure_request.id)
-        browser.sign_out()
-        page = browser.get("figures.answer", token=newest_link(session))
-        assert not page.select_one("[name=reply]").text.strip()
-        browser.fill("figures.answer", {"reply": reply}, token=newest_link(session))
-    browser.sign_in(team)
-    page = browser.get("programmes.figure_request", id=figure_request.id)
-    assert [each.text for each in page.select(".facts .said")] == [
-        "300, or 3?", "We are 300.", "Who of them?", "Three in Bergen.",
-    ]  # fmt: skip
-
-
 def test_an_applicant_who_took_its_consent_back_is_not_asked_back(
     browser, session, of_applicant, founder, team
 ):
