@@ -132,7 +132,7 @@ def figure_rows(
             base | {"id": id, "organisation_id": firm, "participation_id": place,
                     "moment": FigureMoment.DURING, "as_of": day - ago, "due_on": day - ago,
                     "months": 3 * (size // COMPANIES - ago // QUARTER),
-                    "answered_at": base["created_at"] - ago,
+                    "answered_at": base["created_at"] - ago, "earlier_replies": [],
                     "state": FigureRequestState.ACCEPTED if ago else FigureRequestState.ANSWERED,
                     "accepted_at": now - ago if ago else None}
             for id, (_n, firm, place), ago in requests
