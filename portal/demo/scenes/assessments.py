@@ -11,9 +11,16 @@ from portal.demo.content import Entry, read
 from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.excellence.assessments.queries import assessments as queries
-from portal.excellence.assessments.service import assessments, experts, packs, preparation, results
+from portal.excellence.assessments.service import (
+    assessments,
+    certificates,
+    experts,
+    packs,
+    preparation,
+    results,
+)
+from portal.excellence.assessments.service.certificates import CertificateWords
 from portal.excellence.assessments.service.preparation import TaskWords
-from portal.excellence.assessments.service.results import CertificateWords
 from portal.excellence.indicators.service import readings
 from portal.extensions import db
 from portal.members.accounts.service import accounts
@@ -147,7 +154,7 @@ def enter_result(demo: Demo, script: Entry, *, now: datetime) -> None:
     )  # fmt: skip
     db.session.flush()
     arguments["version"] = assessment.version
-    results.enter_certificate(assessment, words, None, **arguments)
+    certificates.enter_certificate(assessment, words, None, **arguments)
 
 
 def give_task(demo: Demo, entry: Entry, *, now: datetime) -> None:

@@ -78,6 +78,8 @@ def not_freezable(assessment: Assessment, *, now: datetime) -> Sentence | None:
 
 def why_no_result(assessment: Assessment, *, now: datetime) -> Sentence:
     """Say what has to come before a result that cannot be entered yet."""
+    if assessment.predates_portal:
+        return OVER
     is_over = not_freezable(assessment, now=now) is VISIT_OVER
     return NEVER_FROZEN if is_over and assessment.state is AssessmentState.PREPARING else NOT_OVER
 
@@ -166,6 +168,8 @@ def not_preparing(assessment: Assessment) -> Sentence | None:
     """Say why the evidence cannot be changed."""
     if assessment.state is AssessmentState.GIVEN_UP:
         return GIVEN_UP
+    if assessment.predates_portal:
+        return OVER
     return None if assessment.state is AssessmentState.PREPARING else FROZEN
 
 

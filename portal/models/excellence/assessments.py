@@ -28,12 +28,16 @@ class Assessment(Row):
     `visit_ends_at`. The archive of it, `pack_file`, is made by the worker, of which `progress` says
     how many documents it has. A certificate can be renewed until `renewable_to`. `reason` says why
     it was given up.
+
+    One that was passed before the portal has only its certificate and recommendations. It counts as
+    created on the certificate's first day, which gives it its place among the others.
     """
 
     __tablename__ = "assessment"
     __table_args__ = (
         CheckConstraint(
-            "state = 'given_up' OR (state = 'preparing') = (frozen_at IS NULL)",
+            "state = 'given_up' OR (state = 'preparing') = (frozen_at IS NULL)"
+            " OR (state = 'passed' AND points IS NULL AND certificate_to IS NOT NULL)",
             name="frozen_iff_handed_over",
         ),
         CheckConstraint("(state = 'given_up') = (reason <> '')", name="given_up_with_reason"),
@@ -72,6 +76,11 @@ class Assessment(Row):
     indicator_set: Mapped[IndicatorSet] = relationship()
     pack_file: Mapped[StoredFile | None] = relationship(foreign_keys=pack_id)
     certificate: Mapped[StoredFile | None] = relationship(foreign_keys=certificate_id)
+
+    @property
+    def predates_portal(self) -> bool:
+        """Whether it was passed without evidence or points in the portal."""
+        return self.state is AssessmentState.PASSED and self.frozen_at is None
 
     def state_at(self, *, now: datetime) -> AssessmentState:
         """Return how far it is: once the visit is over, it waits for the report."""

@@ -43,6 +43,8 @@ GET  assessments.recommend            - oo ooo o o.oo. o
 POST assessments.recommend            - oo ooo o o>oo> o
 GET  assessments.certificate          - oo ooo o o.oo. o
 POST assessments.certificate          - oo ooo o o>oo> o
+GET  assessments.earlier_label        - xx xxx x x.xx. x
+POST assessments.earlier_label        - xx xxx x x!xx! x  # one was passed here
 """
 
 PREPARED = {"id": "{assessment}"}
@@ -50,6 +52,11 @@ FROZEN = {"id": "{frozen_assessment}"}
 WON = {"id": "{won_assessment}"}
 FIRST = PREPARED | {"position": "1"}
 TASK = {"title": "Ask", "owner_id": "{membership}", "due_on": "2199-01-01"}
+CERTIFICATE = {
+    "certificate_name": "Gold",
+    "certificate_from": "2026-01-01",
+    "certificate_to": "2028-01-01",
+}
 WAYS = {
     "assessments.index": To(quiet=True),  # one is under way
     "assessments.assessment": To(values=PREPARED),
@@ -65,14 +72,8 @@ WAYS = {
     "assessments.end_expert": To(values={"id": "{assessment_expert}"}),
     "assessments.result": To(values=WON, body={"points_1": "4", "note": "Well run"}),
     "assessments.recommend": To(values=WON, body=TASK),
-    "assessments.certificate": To(
-        values=WON,
-        body={
-            "certificate_name": "Gold",
-            "certificate_from": "2026-01-01",
-            "certificate_to": "2028-01-01",
-        },
-    ),
+    "assessments.certificate": To(values=WON, body=CERTIFICATE),
+    "assessments.earlier_label": To(body=CERTIFICATE),
     "assessments.answer": To(values={"id": "{expert_question}"}, body={"answer": "All"}),
     "assessments.visit": To(values=PREPARED, body={"first": "2199-03-01", "last": "2199-03-02"}),
     "assessments.give_up": To(values=PREPARED, body={"reason": "Too early"}),

@@ -14,16 +14,13 @@ from wtforms.widgets import CheckboxInput, ListWidget
 from portal.excellence.assessments.forms.preparation import LINE, TEXT, TaskForm
 from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.queries import packs
-from portal.excellence.assessments.service.results import (
-    CertificateWords,
-    point_field,
-    result_values,
-)
+from portal.excellence.assessments.service.certificates import CertificateWords
+from portal.excellence.assessments.service.results import point_field, result_values
 from portal.excellence.indicators.rules import misses_minimum
 from portal.models import Assessment, AssessmentScore
 from portal.platform.language import localized_text
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import DayField, Prose, Trimmed, WholeField
+from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.uploads import UploadField
 
@@ -95,7 +92,7 @@ class RecommendationForm(TaskForm):
     )
 
 
-class CertificateForm(Edited, Form):
+class CertificateFields(Form):
     """A certificate, and where it is shown."""
 
     certificate_name = Trimmed(
@@ -125,3 +122,13 @@ class CertificateForm(Edited, Form):
             on_home=bool(self.on_home.data),
             on_about=bool(self.on_about.data),
         )
+
+
+class CertificateForm(Edited, CertificateFields):
+    """The certificate of an assessment that was passed."""
+
+
+class EarlierLabelForm(CertificateFields):
+    """The certificate of a label from before the portal."""
+
+    key = NewKey()

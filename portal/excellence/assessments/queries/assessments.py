@@ -61,6 +61,17 @@ def last_given_up() -> Assessment | None:
     return assessment if assessment and assessment.state is AssessmentState.GIVEN_UP else None
 
 
+def has_passed() -> bool:
+    """Tell whether any assessment was passed."""
+    passed = select(Assessment.id).where(Assessment.state == AssessmentState.PASSED)
+    return db.session.scalar(passed.limit(1)) is not None
+
+
+def oldest_set() -> IndicatorSet | None:
+    """Return the indicators that the portal began with."""
+    return db.session.scalar(select(IndicatorSet).order_by(IndicatorSet.created_at).limit(1))
+
+
 def set_in_force(today: date) -> IndicatorSet | None:
     """Return the indicators that an assessment which begins today is scored with."""
     valid = select(IndicatorSet).where(IndicatorSet.valid_from <= today)

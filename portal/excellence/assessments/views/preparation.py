@@ -48,6 +48,9 @@ def index(form: BeginForm) -> ResponseReturnValue:
 @allows(policy.prepares, on=queries.assessment)
 def assessment(assessment: Assessment) -> ResponseReturnValue:
     """Show how far an assessment is, and what comes next."""
+    if assessment.predates_portal:
+        page = "excellence/assessments/earlier_assessment.html"
+        return render_template(page, assessment=assessment, tasks=queries.tasks(assessment))
     now, experts = request_time(), queries.experts(assessment)
     tasks, starts_at = queries.tasks_with_advice(assessment), assessment.visit_starts_at
     return render_template(

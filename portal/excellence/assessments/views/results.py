@@ -9,18 +9,19 @@ from portal.core.wording import N_, Sentence
 from portal.excellence.assessments import policy, rules
 from portal.excellence.assessments.forms.results import (
     CertificateForm,
+    EarlierLabelForm,
     EditResultForm,
     RecommendationForm,
 )
 from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.queries import packs
 from portal.excellence.assessments.rules import Tally
-from portal.excellence.assessments.service import preparation, results
+from portal.excellence.assessments.service import certificates, preparation, results
 from portal.excellence.assessments.views.blueprint import bp
 from portal.excellence.assessments.workflow import ASSESSMENT
 from portal.models import Assessment, AssessmentState
 from portal.platform.language import translate, translate_sentence
-from portal.web.access import allows, current_actor, request_time
+from portal.web.access import allows, current_actor, request_time, signed_in
 
 
 def lead_back(assessment: Assessment, reason: Sentence) -> ResponseReturnValue:
@@ -90,7 +91,7 @@ def recommend(assessment: Assessment, form: RecommendationForm) -> ResponseRetur
 def certificate(assessment: Assessment, form: CertificateForm) -> ResponseReturnValue:
     """Enter the certificate, and where it is shown."""
     if assessment.state is not AssessmentState.PASSED and not form.is_submitted():
-        return lead_back(assessment, results.NOT_PASSED)
+        return lead_back(assessment, certificates.NOT_PASSED)
     if not form.accepted:
         return form.page("excellence/assessments/certificate.html", assessment=assessment)
     arguments = {
@@ -98,6 +99,20 @@ def certificate(assessment: Assessment, form: CertificateForm) -> ResponseReturn
         "actor": current_actor(),
         "now": request_time(),
     }
-    results.enter_certificate(assessment, form.words(), form.file.upload, **arguments)
+    certificates.enter_certificate(assessment, form.words(), form.file.upload, **arguments)
+    flash(_("Saved."), "good")
+    return redirect(url_for(".assessment", id=assessment.id))
+
+
+@bp.route("/earlier-label", methods=["GET", "POST"])
+@signed_in(may=policy.office, form=EarlierLabelForm)
+def earlier_label(form: EarlierLabelForm) -> ResponseReturnValue:
+    """Enter the label that the cluster won before it had the portal."""
+    if not form.accepted:
+        closed = certificates.why_no_earlier_label()
+        return form.page("excellence/assessments/earlier_label.html", closed=closed)
+    assessment = certificates.enter_earlier_label(
+        form.words(), form.file.upload, key=form.key.data, actor=current_actor(), now=request_time()
+    )
     flash(_("Saved."), "good")
     return redirect(url_for(".assessment", id=assessment.id))
