@@ -50,6 +50,7 @@ def archive(app, browser, session, make, office, indicators):
 def test_the_first_page_has_members_programmes_fairs_and_initiatives_by_year(archive):
     table = archive("index.html").find("caption", string="Results by year").parent
     assert table.select("thead th")[-1].text == "2026"
+    assert "A dash" not in archive("index.html").text
     this_year = {row.th.text: row.select("td")[-1].text for row in table.select("tbody tr")}
     assert this_year == {
         "Members at the end of the year": "1",
@@ -132,3 +133,15 @@ def test_two_organisations_that_were_merged_count_as_one_company(app, session, m
     with app.test_request_context():
         rows = dict(results_by_year(days(0).date())["rows"])
     assert (rows["programmes"], rows["companies_at_fairs"]) == ([1], [1])
+
+
+def test_one_old_contract_makes_no_zeros_of_the_years_before_the_portal(browser, make, ready):
+    make.voting_member()
+    partner = make.InitiativePartner(initiative=make.Initiative())
+    make.InitiativeContract(partner=partner, starts_on=date(2021, 9, 1), ends_on=date(2024, 9, 1))
+    browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
+    page = browser.get("assessments.pack", id=ready.id)
+    rows = {row.th.text: [td.text for td in row.select("td")] for row in page.select("tbody tr")}
+    assert rows["Members at the end of the year"] == ["–", "–", "–", "–", "1"]
+    assert rows["Initiatives under way"] == ["1", "1", "1", "0", "0"]
+    assert "A dash means that the portal has no such records of that year." in page.text
