@@ -92,8 +92,10 @@ def score_and_ask(expert):
     """Score the first question with a comment, and ask the office about the next."""
     expert.go("/label/assessments/evidence")
     expert.follow("Begin to read")
+    assert not expert.is_asked_before_leaving()
     expert.fill("Points", "3")
     expert.fill("Comment", "Convincing")
+    assert expert.is_asked_before_leaving()
     expert.press("Save and go on")
     expert.press("Ask the office")
     expert.fill("What do you want to know?", "Since when?")

@@ -97,18 +97,12 @@ def read_one(reader):
         unread.first.get_by_role("link").click()
     reader.tick("Nothing: I can judge it fairly")
     reader.press("Go on")
-    assert not asks_before_leaving(reader)
+    assert not reader.is_asked_before_leaving()
     reader.tick("4")
     reader.fill("For the applicant", "Talk to ten customers.")
-    assert asks_before_leaving(reader)
+    assert reader.is_asked_before_leaving()
     reader.tick("My review is finished")
     reader.press("Save")
-
-
-def asks_before_leaving(reader):
-    return not reader.page.evaluate(
-        "window.dispatchEvent(new Event('beforeunload', {cancelable: true}))"
-    )
 
 
 def decide(staff, visitors, stage, second):

@@ -204,6 +204,11 @@ class Visitor:
         """Assert that the page does not say this."""
         expect(self.page.locator("body")).not_to_contain_text(self.t(text))
 
+    def is_asked_before_leaving(self) -> bool:
+        """Tell whether the browser would ask before it leaves the page."""
+        leave = "window.dispatchEvent(new Event('beforeunload', {cancelable: true}))"
+        return not self.page.evaluate(leave)
+
     def heading(self) -> str:
         """Return what the page is called."""
         return self.page.locator("h1").inner_text()
