@@ -103,7 +103,7 @@ CALCULATIONS = (
                    " %(stories)s."),
         todo=N_("Write about what members achieved, and tick “A success story” in the details of"
                 " the article."),
-        endpoint="news.manage",
+        endpoint="news.index",
         work_out=success_stories,
         details=N_("Published"),
     ),

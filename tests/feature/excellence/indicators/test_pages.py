@@ -281,3 +281,11 @@ def test_an_indicator_says_when_it_shows_today_instead(session, office, day):
     id = indicator_of(session, "1.2").id
     assert "This is today." in office.get("label.indicator", id=id, day=day).text
     assert "This is today." not in office.get("label.indicator", id=id, day="2026-05-11").text
+
+
+def test_the_office_may_open_every_page_that_an_indicator_leads_to(office, session):
+    pages = [office.get("label.indicator", id=id) for id in session.scalars(select(Indicator.id))]
+    links = {link["href"] for page in pages for link in page.select("[aria-labelledby=todo] a")}
+    assert "/news" in links
+    for link in links:
+        office.open("GET", link, expect={200, 302})
