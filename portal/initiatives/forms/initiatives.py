@@ -212,7 +212,7 @@ class StoriesForm(Form):
         """Offer the newest or all, with those ticked that stand there, however old."""
         form, actor, now = cls(), current_actor(), request_time()
         own_articles = queries.newest_articles(initiative, actor=actor, now=now, most=None)
-        own_events = queries.latest_events(initiative, actor=actor, most=None)
+        own_events = queries.own_events(initiative, actor=actor)
         most = queries.ALL_TO_CHOOSE if request.args.get("show") == "all" else queries.TO_CHOOSE
         news = db.session.execute(queries.articles(actor=actor, now=now).limit(most + 1)).all()
         events = db.session.execute(queries.events(actor=actor).limit(most + 1)).all()

@@ -179,14 +179,26 @@ def newest_articles(
     return db.session.execute(query.limit(most)).all()
 
 
-def latest_events(
-    initiative: Initiative, *, actor: Actor | None, most: int | None = MOST_SHOWN
-) -> Sequence[ResultRow]:
-    """Return the latest events of an initiative; without `most`, all."""
+def select_own_events(initiative: Initiative, *, actor: Actor | None) -> AnySelect:
+    """Select the events of an initiative, the latest first."""
     link = initiative_event.c
     about = select(link.event_id).where(link.initiative_id == initiative.id)
-    query = events(actor=actor).where(Event.id.in_(about))
-    return db.session.execute(query.limit(most)).all()
+    return events(actor=actor).where(Event.id.in_(about))
+
+
+def own_events(initiative: Initiative, *, actor: Actor | None) -> Sequence[ResultRow]:
+    """Return all events of an initiative, the latest first."""
+    return db.session.execute(select_own_events(initiative, actor=actor)).all()
+
+
+def nearest_events(
+    initiative: Initiative, *, actor: Actor | None, now: datetime
+) -> Sequence[ResultRow]:
+    """Return the next events of an initiative, and after them the latest that are over."""
+    coming = case((Event.ends_at > now, Event.starts_at)).asc().nulls_last()
+    query = select_own_events(initiative, actor=actor).order_by(None)
+    query = query.order_by(coming, Event.starts_at.desc(), Event.id.desc())
+    return db.session.execute(query.limit(MOST_SHOWN)).all()
 
 
 def account(email: str) -> Person | None:

@@ -424,7 +424,7 @@ def choose_stories(
 ) -> None:
     """Say which news and events stand on the page of an initiative; what one cannot see stays."""
     own_articles = queries.newest_articles(initiative, actor=actor, now=now, most=None)
-    own_events = queries.latest_events(initiative, actor=actor, most=None)
+    own_events = queries.own_events(initiative, actor=actor)
     stored_ids = {
         "articles": [row.id for row in own_articles],
         "events": [row.id for row in own_events],

@@ -59,7 +59,7 @@ def initiative(initiative: Initiative) -> ResponseReturnValue:
         partners=queries.partners(initiative, now=now),
         items=catalogue_queries.catalogue(actor=actor, whose=initiative),
         articles=queries.newest_articles(initiative, actor=actor, now=now),
-        events=queries.latest_events(initiative, actor=actor),
+        events=queries.nearest_events(initiative, actor=actor, now=now),
         may_lead=bool(actor and policy.leads(actor, initiative)),
     )
 

@@ -1,5 +1,7 @@
 """What many years leave behind crowds out nothing that is going on."""
 
+import pytest
+
 from portal.models import HelpState, InitiativeState
 from tests.factories.base import days
 
@@ -49,3 +51,20 @@ def test_requests_are_narrowed_to_the_open_ones_or_to_one_state(browser, make, i
         assert page.select_one("#state [selected]")["value"] == chosen
     page = browser.get("initiatives.help_requests", state="declined")
     assert "No request stands like that now." in page.text
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(
+    ("weeks", "shown"), [(range(-2, 8), [0, 1, 2, 3, 4]), (range(-4, 2), [0, 1, -1, -2, -3])]
+)
+def test_the_page_has_the_next_events_and_then_the_latest(browser, make, weeks, shown):
+    lead = make.InitiativePerson(role="lead")
+    season = [
+        make.Event(title_en=f"Week {week}", starts_at=days(7 * week), ends_at=days(7 * week + 1))
+        for week in weeks
+    ]
+    browser.sign_in(lead.person)
+    slug = lead.initiative.slug
+    browser.fill("initiatives.stories", {"events": [str(each.id) for each in season]}, slug=slug)
+    links = browser.get("initiatives.initiative", slug=slug).select("main a[href^='/events/']")
+    assert [link.text for link in links] == [f"Week {week}" for week in shown]
