@@ -116,7 +116,7 @@ class GiveMilestoneForm(ChosenCompaniesForm):
     )
     due_on = DayField(
         _("By another day?"),
-        description=_("If left empty, the dates shown above apply."),
+        description=_("It replaces the ticked days that are past. If none is, it replaces all."),
         validators=[Optional()],
     )
 

@@ -103,12 +103,15 @@ def give(
 ) -> int:
     """Plan milestones for companies that do not have them; return for how many.
 
-    Each company gets one letter about all that is new.
+    `due_on` replaces the days that are past, or all if none is. Each company gets one letter about
+    all that is new.
     """
     if not policy.runs(actor, cohort):
         raise NotAllowed
     distinct = {each.title: each for each in templates}.values()  # older ones may share a title
-    words = {each: words_in(cohort, each, due_on=due_on, now=now) for each in distinct}
+    past = [each for each in distinct if queries.day_of(each, cohort) < today(now=now)]
+    other_days = dict.fromkeys(past or distinct, due_on)
+    words = {each: words_in(cohort, each, due_on=other_days.get(each), now=now) for each in distinct}
     companies = chosen_companies(cohort, ids, actor=actor)
     for company in sorted(companies, key=lambda each: each.id):
         lock(company)

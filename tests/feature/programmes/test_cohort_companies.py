@@ -257,6 +257,22 @@ def test_all_get_a_milestone_of_the_programme_once(browser, session, make, team,
     assert "which is past" in page.text
 
 
+@pytest.mark.parametrize(("first", "moved"), [(0, ["Plan"]), (120, ["Plan", "A sale"])])
+def test_another_day_replaces_those_that_are_past_or_else_all(
+    browser, session, make, team, cohort, join, first, moved
+):
+    join("One")
+    browser.sign_in(team)
+    ticked = [
+        str(make.MilestoneTemplate(programme_id=cohort.programme_id, title=title, days_after=n).id)
+        for title, n in (("Plan", first), ("A sale", 150))
+    ]
+    answers = {"template_ids": ticked, "due_on": days(3).date().isoformat()}
+    browser.fill("programmes.give_milestone", answers, id=cohort.id)
+    titles = select(Milestone.title).filter_by(due_on=days(3).date()).order_by(Milestone.id)
+    assert session.scalars(titles).all() == moved
+
+
 def test_several_milestones_are_given_at_once_in_one_letter(browser, session, make, team, join):
     company = join("One")
     cohort = company.cohort
