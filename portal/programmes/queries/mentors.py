@@ -169,8 +169,8 @@ def counts_for_mentoring() -> ColumnElement[bool]:
     )
 
 
-def select_active_mentorings(mentor: Mentor | None) -> Select[UUID, int, date, date, UUID]:
-    """Select what mentors have agreed on with companies, from and until when."""
+def hours_to_spread() -> tuple[ColumnElement[int], ColumnElement[date]]:
+    """Return the hours that load a mentor, and from when: once raised, those that were left."""
     held_before = select(func.coalesce(func.sum(MentorSession.minutes), 0)).where(
         Mentoring.raised_on.is_not(None),
         counts_for_mentoring(),
@@ -178,7 +178,12 @@ def select_active_mentorings(mentor: Mentor | None) -> Select[UUID, int, date, d
         cluster.day_of(MentorSession.starts_at) <= Mentoring.raised_on,
     )
     hours = Mentoring.hours - held_before.scalar_subquery() // 60
-    first = func.coalesce(Mentoring.raised_on, Mentoring.began_on)
+    return hours, func.coalesce(Mentoring.raised_on, Mentoring.began_on)
+
+
+def select_active_mentorings(mentor: Mentor | None) -> Select[UUID, int, date, date, UUID]:
+    """Select what mentors have agreed on with companies, from and until when."""
+    hours, first = hours_to_spread()
     statement = (
         select(Mentoring.mentor_id, hours, first, Cohort.ends_on, Participation.organisation_id)
         .join(Mentoring.participation)

@@ -1,6 +1,6 @@
 """Which mentors the desks of staff name: unconfirmed hours, no time left, away or gone."""
 
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from uuid import UUID
 
 from sqlalchemy import (
@@ -35,7 +35,7 @@ from portal.models import (
 )
 from portal.platform.cluster import today
 from portal.programmes.queries.mentor_sessions import DISPUTED, REPORTED, is_recent
-from portal.programmes.queries.mentors import GOES_ON, IS_MENTOR
+from portal.programmes.queries.mentors import GOES_ON, IS_MENTOR, hours_to_spread
 from portal.programmes.queries.programmes import is_up_to
 from portal.programmes.rules.mentors import DAYS_OF_A_MONTH
 
@@ -107,7 +107,8 @@ def select_full_mentors(actor: Actor, *, now: datetime) -> AnySelect | None:
     """Select the mentors of this person's cohorts who have agreed on all the hours they give."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
-    total = cast(func.sum(Mentoring.hours * 1.0 / months_agreed()), Numeric)
+    hours, first = hours_to_spread()
+    total = cast(func.sum(case((hours > 0, hours), else_=0) * 1.0 / months_left(first)), Numeric)
     # Rounded, or thirds would add up to a little less or more than the whole that the pool shows.
     agreed = cast(func.round(total, 6), Float)
     own = func.sum(case((Cohort.manager_id == actor.id, 1), else_=0))
@@ -162,10 +163,8 @@ def stopped_lately(*, now: datetime) -> ColumnElement[bool]:
     )
 
 
-def months_agreed() -> ColumnElement[int]:
-    """Return over how many months hours were agreed, as `months_between` counts them."""
-    first, last = (
-        cast(extract("epoch", day), BigInteger) for day in (Mentoring.began_on, Cohort.ends_on)
-    )
+def months_left(since: ColumnElement[date]) -> ColumnElement[int]:
+    """Return the months from a day to the cohort's end, as `months_between` counts them."""
+    first, last = (cast(extract("epoch", day), BigInteger) for day in (since, Cohort.ends_on))
     months = ((last - first) // A_DAY + DAYS_OF_A_MONTH // 2) // DAYS_OF_A_MONTH
     return case((months > 1, months), else_=1)
