@@ -121,7 +121,8 @@ def enter(
         was_over = request.fate in OVER
         save_values(request, submission, actor=actor, now=now)
         request.accepted_at, request.accepted_by_id = now, actor.id
-        request.question = request.contact_email = ""
+        request.contact_email = ""
+        close_question(request)
     record(
         FigureAction.ENTERED, request, note=submission.source, internal=True, actor=actor, now=now
     )
@@ -174,7 +175,8 @@ def accept(
         raise Refused(CHANGED)
     FIGURES.make("accept", request, actor=actor, now=now)
     request.accepted_at, request.accepted_by_id = now, actor.id
-    request.question = request.contact_email = ""
+    request.contact_email = ""
+    close_question(request)
     record(FigureAction.ACCEPTED, request, actor=actor, now=now)
 
 
@@ -206,15 +208,21 @@ def ask_back(request: FigureRequest, question: str, *, actor: Actor, now: dateti
     lock_consent(request)
     lock(request)
     FIGURES.make("return", request, actor=actor, now=now)
-    if request.reply:
-        earlier = {"question": request.question, "reply": request.reply}
-        request.earlier_replies = [*request.earlier_replies, earlier]
-    request.question, request.reply = question, ""
+    close_question(request)
+    request.question = question
     if request.moment is FigureMoment.END:  # it may have been answered as a quarter
         add_figures_of_end(request)
     extend_deadline(request, today(now=now) + 2 * SILENT_AFTER)
     record(FigureAction.RETURNED, request, actor=actor, now=now)
     write_to_company(request, letters.question_letters, now=now)
+
+
+def close_question(request: FigureRequest) -> None:
+    """End what staff asked back; a reply is kept with its question."""
+    if request.reply:
+        earlier = {"question": request.question, "reply": request.reply}
+        request.earlier_replies = [*request.earlier_replies, earlier]
+    request.question = request.reply = ""
 
 
 def waive_earlier(request: FigureRequest, *, actor: Actor, now: datetime) -> None:

@@ -52,3 +52,11 @@ def test_who_is_asked_to_call_reads_the_question_that_is_open(
     text = " ".join(session.scalars(calls).one().split())
     assert "has not reported" not in text
     assert "has not answered our question about its figures of 2 March 2026: 300, or 3?" in text
+
+
+def test_a_reply_keeps_its_question_once_accepted(browser, figure_request, token, team):
+    browser.fill("figures.answer", {"reply": "It is 300."}, token=token)
+    browser.sign_in(team)
+    browser.press("programmes.figure_request", "Accept the figures", id=figure_request.id)
+    page = browser.get("programmes.figure_request", id=figure_request.id)
+    assert [each.text for each in page.select("dd.said")] == ["300, or 3?", "It is 300."]
