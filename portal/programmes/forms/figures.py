@@ -54,11 +54,13 @@ HANDED_OVER = "5 per 1 day"
 class FigureField(DisplayValue, Trimmed):
     """A figure as people type it, kept in hundredths. Empty is no answer, and not 0.
 
-    `meant` is what was probably meant instead, while that is asked.
+    `meant` is what was probably meant instead, while that is asked. `is_confirmed` says that it was
+    asked, and left as typed.
     """
 
     data: Any
     meant: int | None = None
+    is_confirmed = False
 
     def __init__(self, *, unit: FigureUnit, whole: bool = False, **options: object) -> None:
         super().__init__(**options)
@@ -158,7 +160,7 @@ class FiguresForm(Form):
             )
             for each in sheet.entries
         }
-        values = {name_of(each): first_value(each, repeat=repeat) for each in sheet.entries}
+        values = {name_of(each): first_value(sheet, each, repeat=repeat) for each in sheet.entries}
         fate = sheet.request.fate or (CompanyFate.CLOSED if sheet.is_closed else None)
         form: Self = type(cls.__name__, (cls,), {"sheet": sheet, **fields})(
             data=values | {"fate": fate if fate in cls.company_states() else CompanyFate.TRADING},
@@ -214,9 +216,9 @@ class FiguresForm(Form):
         """Fill in what was told last time wherever nothing was written yet."""
         self.filled = True
         for entry, field in self.figures:
-            at_first = write_number(first_value(entry, repeat=False))
+            at_first = write_number(first_value(self.sheet, entry, repeat=False))
             if "".join(field.raw_data or ()).strip() in {"", at_first}:
-                field.data, field.raw_data = first_value(entry, repeat=True), None
+                field.data, field.raw_data = first_value(self.sheet, entry, repeat=True), None
 
     def describe_filled(self) -> str:
         """Say what was filled in as last time: nothing new is 0, and no answer is none."""
@@ -232,9 +234,13 @@ class FiguresForm(Form):
         if before is None and entry.from_register:
             before, text = entry.from_register.hundredths, MEANT_OTHERWISE
         meant = guess_meant(field.data, before, unit)
-        if meant is None or request.form.get(f"{field.name}_asked") == str(field.data):
-            if meant is not None and f"{field.name}_meant" in request.form:
-                field.data = meant
+        if meant is None:
+            return
+        if request.form.get(f"{field.name}_asked") == str(field.data):
+            if f"{field.name}_meant" in request.form:
+                field.data, field.raw_data = meant, None
+            else:
+                field.is_confirmed = True
             return
         values = {"meant": meant, "before": before, "typed": field.data}
         amounts = {name: write_figure(value, unit) for name, value in values.items()}
@@ -280,12 +286,17 @@ class FiguresForm(Form):
         )
 
 
-def first_value(entry: SheetEntry, *, repeat: bool) -> int | None:
-    """Return what stands in a field at first."""
-    if entry.current is not None:
-        return entry.current.hundredths
-    if repeat and entry.same is not None:
+def first_value(sheet: FigureSheet, entry: SheetEntry, *, repeat: bool) -> int | None:
+    """Return what stands in a field at first.
+
+    What was looked up for a silent company gives way to its own figure as before.
+    """
+    current, is_silent = entry.current, sheet.request.answered_at is None
+    is_unanswered = current is None or (is_silent and current.source is FigureSource.REGISTER)
+    if repeat and is_unanswered and entry.same is not None:
         return entry.same
+    if current is not None:
+        return current.hundredths
     if entry.from_register and entry.from_register.hundredths is not None:
         return entry.from_register.hundredths
     return None

@@ -128,6 +128,24 @@ def test_the_same_as_before_is_what_the_company_told_and_not_what_a_register_say
     assert "The register says 12" in page.text
 
 
+def test_the_same_as_before_is_its_own_figure_also_for_a_company_that_was_looked_up(
+    browser, session, later, company, link, run_jobs
+):
+    browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
+    later(2026, 8, 31)
+    run_jobs()
+    session.add(record(company, datetime(2026, 8, 30, tzinfo=UTC)))
+    newer = newest_link(session)
+    later(2026, 9, 29)
+    run_jobs()
+    assert figure_values(session)[-1][2] == 12_00
+    page = browser.press("figures.answer", "Same as before", token=newer, expect=200)
+    assert page.select_one("#figure_employees")["value"] == "3"
+    browser.fill("figures.answer", token=newer)  # it confirms the register after all
+    page = browser.get("figures.answer", token=newer, same=1, correct=1)
+    assert page.select_one("#figure_employees")["value"] == "12"
+
+
 @pytest.mark.both_databases
 def test_a_silent_company_is_followed_in_registers_but_nobody_who_trades_alone(
     session, make, later, company, figure_request, run_jobs, cohort
