@@ -9,7 +9,7 @@ from typing import Any
 from portal.aid.mails import NOTHING_LEFT
 from portal.aid.queries.granted_terms import quoted_terms
 from portal.aid.queries.ledger import organisation_of, reversals
-from portal.aid.service.schemes import DE_MINIMIS
+from portal.aid.rules import DE_MINIMIS
 from portal.aid.service.valuation import AS_ENTERED
 from portal.aid.wording import translated_text
 from portal.core.wording import N_

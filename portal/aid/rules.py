@@ -12,6 +12,8 @@ from uuid import UUID
 
 from dateutil.easter import easter
 
+#: The key of the legal basis for small aid.
+DE_MINIMIS = "de_minimis"
 #: Which organisations are controlled together with the one that asks, on a day.
 Undertaking = Callable[[date], Collection[UUID]]
 

@@ -21,7 +21,14 @@ from sqlalchemy import (
 from sqlalchemy.orm import InstrumentedAttribute, aliased, joinedload
 
 from portal.aid.pasted_lines import PastedGrant
-from portal.aid.rules import AidGrant, AidRoom, Undertaking, controlled_together, years_before
+from portal.aid.rules import (
+    DE_MINIMIS,
+    AidGrant,
+    AidRoom,
+    Undertaking,
+    controlled_together,
+    years_before,
+)
 from portal.core.errors import present
 from portal.extensions import db
 from portal.models import (
@@ -75,8 +82,12 @@ def first_day_counted(schemes: Sequence[AidScheme], *, on: date) -> date:
 
 
 def all_schemes(*which: ColumnElement[bool]) -> Sequence[AidScheme]:
-    """Return every legal basis, those that are still offered first."""
-    order = AidScheme.archived_at.is_not(None), AidScheme.ceiling.desc(), AidScheme.key
+    """Return every legal basis, those that are still offered first.
+
+    Small aid leads them: forms begin with the first, and most aid from others is small aid.
+    """
+    is_archived, is_other = AidScheme.archived_at.is_not(None), AidScheme.key != DE_MINIMIS
+    order = is_archived, is_other, AidScheme.ceiling.desc(), AidScheme.key
     return db.session.scalars(select(AidScheme).where(*which).order_by(*order)).all()
 
 

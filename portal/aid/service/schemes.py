@@ -9,6 +9,7 @@ from uuid import UUID
 from sqlalchemy import select, update
 
 from portal.aid.audit_actions import AidAction
+from portal.aid.rules import DE_MINIMIS
 from portal.aid.wording import translated_text
 from portal.core.errors import Mistake
 from portal.core.slugs import distinct, slug
@@ -24,8 +25,6 @@ from portal.platform.locks import lock
 from portal.platform.versions import require_version
 
 FIELDS = ("name_en", "name_nb", "basis_en", "basis_nb", "ceiling", "years", "register_days")
-#: The small aid of which a company is told by that name.
-DE_MINIMIS = "de_minimis"
 #: What every portal begins with; migration 0054 gave it to those that were there.
 FIRST: Mapping[str, Mapping[str, Any]] = {
     DE_MINIMIS: {

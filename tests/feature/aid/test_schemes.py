@@ -18,6 +18,7 @@ from portal.models import (
     TicketType,
 )
 from portal.platform.language import in_language
+from tests.support.browser import data_to_submit
 
 
 @pytest.fixture
@@ -274,3 +275,12 @@ def test_stopping_or_offering_twice_is_recorded_once(browser, session, make):
         browser.send(f"aid.{move}_scheme", id=scheme.id)
     actions = select(AuditEvent.action).filter_by(subject_id=scheme.id).order_by(AuditEvent.seq)
     assert session.scalars(actions).all() == [AidAction.SCHEME_ARCHIVED, AidAction.SCHEME_RESTORED]
+
+
+@pytest.mark.both_databases
+def test_small_aid_stays_proposed_beside_a_basis_with_a_higher_ceiling(browser, make, company):
+    make.AidScheme(key="de_minimis", ceiling=300_000_00)
+    make.AidScheme(key="fairs", ceiling=2_200_000_00)
+    browser.sign_in(make.colleague(company, "administrator"))
+    form = browser.get("aid.declare", slug=company.slug).select_one("main form")
+    assert data_to_submit(form)["scheme"] in ("de_minimis", ["de_minimis"])
