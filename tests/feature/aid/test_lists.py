@@ -319,6 +319,7 @@ def test_staff_are_asked_whether_control_ended_that_the_register_does_not_tell_o
     assert read_register(**sold)
     link = session.scalars(select(ControlLink)).one()
     assert link.valid_to is None
+    assert "have been under one control since" in browser.get("aid.end_link", id=link.id).text
     browser.fill("aid.end_link", {"valid_to": "2040-01-01"}, id=link.id)
     assert not read_register()
     browser.fill("aid.end_link", {"valid_to": link.valid_from.isoformat()}, id=link.id)
