@@ -220,10 +220,14 @@ def places(programme: Programme, period: Period) -> Rows:
 
 
 def count_places_without_aid(programme: Programme, period: Period) -> int:
-    """Count the places that companies had in a time, and of which nobody entered their worth."""
+    """Count the places that began in a time, and of which nobody entered their worth.
+
+    The aid of an earlier place belongs to the report of its own time.
+    """
     statement = select(Participation.id).join(Participation.cohort)
     unknown = db.session.scalars(statement.where(Cohort.programme_id == programme.id, has_no_aid()))
-    return len({row.id for row in places(programme, period)}.intersection(unknown))
+    began = {row.id for row in places(programme, period) if row.joined_on >= period.from_on}
+    return len(began.intersection(unknown))
 
 
 def count_companies(places: Rows) -> int:
@@ -472,7 +476,9 @@ def count_by_state(
         counted[key][str(row.organisation_id)] += 1
     everybody = sum(counted.values(), Counter[str]())
     return [
-        ReportNumber(key=total, value=len(rows), public=False, who=dict(everybody)),
+        ReportNumber(
+            key=total, value=len(rows), public=False, who=dict(everybody), hides_a_part=True
+        ),
         *(
             ReportNumber(key=key, value=who.total(), public=False, who=dict(who), part_of=total)
             for key, who in counted.items()

@@ -24,6 +24,7 @@ class ReportNumber:
     each a total of their own, and a public total that `hides_zeros` takes its empty parts along
     where they would give another away; reports that were handed over without stay as they were.
     With `always_hides_zeros` they go whenever a part does: beside them, what is not told is no 0.
+    A total that `hides_a_part` is never withheld beside all its parts, which would add up to it.
     Everybody knows that the companies that are `closed` bring 0, so they hide nobody; with
     `recalls_closed` nor do those of the reports that were handed over before. An average that
     `omits_closed` has none of them.
@@ -44,6 +45,7 @@ class ReportNumber:
     recalls_closed: bool = False
     hides_zeros: bool = False
     always_hides_zeros: bool = False
+    hides_a_part: bool = False
     omits_closed: bool = False
     told: bool | None = None
     start_told: bool | None = None
@@ -182,6 +184,8 @@ def disclosed_keys(
             others = [each for each in parts if each.key in disclosed and not each.public]
             smallest = min(others, key=lambda each: len(each.who), default=total)
             disclosed.remove(smallest.key)
+        if total.hides_a_part and total.key not in disclosed:
+            disclosed -= part_to_withhold(parts, disclosed)
         # A public total is told all the same, so its parts have to go in its place.
         if 0 < len(total.who) < FEWEST or (total.hides_zeros and total.key not in disclosed):
             disclosed -= {each.key for each in numbers if each.part_of == total.key}
@@ -190,6 +194,13 @@ def disclosed_keys(
                 each.key for each in numbers if each.part_of == total.key and not each.who
             }
     return disclosed | {each.key for each in numbers if each.public}
+
+
+def part_to_withhold(parts: Sequence[ReportNumber], disclosed: Collection[str]) -> set[str]:
+    """Return the key of the smallest part if all are disclosed, else none."""
+    if not parts or any(each.key not in disclosed for each in parts):
+        return set()
+    return {min(parts, key=lambda each: len(each.who)).key}
 
 
 def with_disclosure(

@@ -111,7 +111,9 @@ def give(
     distinct = {each.title: each for each in templates}.values()  # older ones may share a title
     past = [each for each in distinct if queries.day_of(each, cohort) < today(now=now)]
     other_days = dict.fromkeys(past or distinct, due_on)
-    words = {each: words_in(cohort, each, due_on=other_days.get(each), now=now) for each in distinct}
+    words = {
+        each: words_in(cohort, each, due_on=other_days.get(each), now=now) for each in distinct
+    }
     companies = chosen_companies(cohort, ids, actor=actor)
     for company in sorted(companies, key=lambda each: each.id):
         lock(company)

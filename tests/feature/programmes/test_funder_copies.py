@@ -18,6 +18,8 @@ from portal.models import (
     Cluster,
     Expense,
     FunderReport,
+    MilestoneState,
+    ParticipationState,
     SessionState,
 )
 from portal.platform.jobs import run_one
@@ -404,3 +406,37 @@ def test_zeros_do_not_tell_how_the_one_company_ended_that_went_early(
     for told in (in_workbook, told_in(document_of(browser, report)[1])):
         endings = ("Graduated", "Finished without graduating", "Left early", "Ended by us")
         assert [told[f"{ending} in the period"] for ending in endings] == [NOT_TOLD] * 4
+
+
+def test_a_total_that_is_not_told_is_not_the_sum_of_its_parts(app, browser, session, make):
+    browser.sign_in(make.staff("programmes"))
+    cohort = make.Cohort(starts_on=date(2025, 2, 1), ends_on=date(2026, 9, 1))
+    facts = {"joined_on": cohort.starts_on, "state": ParticipationState.ACTIVE}
+    places = [make.Participation(cohort=cohort, **facts) for _ in range(5)]
+    done = {"state": MilestoneState.ACHIEVED, "assessed_at": at(5), "evidence": "Sold."}
+    for number, place in enumerate(places):
+        make.Milestone(participation=place, due_on=date(2025, 5, 1), **(done if number < 3 else {}))
+    for month in (9, 10):  # one company alone has milestones in the autumn
+        make.Milestone(participation=places[0], due_on=date(2025, month, 1))
+    told = []
+    for to_on in ("2025-06-30", "2025-12-31"):
+        report = made(app, browser, session, cohort.programme, to_on=to_on)
+        hand_over(browser, report)
+        rows = workbook_of(browser, report)["Numbers"]
+        numbers = {row[1]: row[3] for row in rows if row[0] == "Milestones"}
+        told.append([numbers[name] for name in ("Milestones due", "Achieved", "Not achieved")])
+    assert told == [[5, NOT_TOLD, NOT_TOLD], [NOT_TOLD, NOT_TOLD, 4]]
+
+
+@pytest.mark.parametrize(
+    ("began_on", "missing"), [(date(2024, 12, 31), False), (date(2025, 1, 1), True)]
+)
+def test_only_aid_of_the_reported_time_is_called_missing(
+    app, browser, session, make, began_on, missing
+):
+    browser.sign_in(make.staff("programmes"))
+    cohort = make.Cohort(starts_on=began_on, ends_on=date(2026, 9, 1))
+    make.Participation(cohort=cohort, joined_on=began_on, state=ParticipationState.ACTIVE)
+    report = made(app, browser, session, cohort.programme)
+    page = browser.get("programmes.funder_report", id=report.id)
+    assert ("Their aid is missing in the total" in page.text) is missing
