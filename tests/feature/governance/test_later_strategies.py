@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import OutgoingMail, Strategy
+from portal.models import GovernanceAudience, OutgoingMail, Strategy
 from tests.factories.base import days
 
 
@@ -112,3 +112,36 @@ def test_a_dissolved_body_drives_nothing_in_the_next_version(
     page = browser.get("governance.strategy_version", id=draft.id)
     assert ("Export group" not in page.text) is is_dissolved
     assert action.body_id == body.id
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("reader", ["stranger", "member"])
+def test_a_public_version_shows_no_report_on_a_later_one_for_members(
+    browser, another_browser, make, action, amended, reader
+):
+    action.aim.strategy.audience = GovernanceAudience.EVERYBODY
+    then = {"read_on": days(-9).date(), "created_at": days(-9)}
+    make.StrategyReading(action_id=action.id, value=25_00, note="Well begun.", **then)
+    adopt(browser, make, amended)
+    report = {"value": "21", "note": "Fjord may leave.", "read_on": f"{days(-2):%Y-%m-%d}"}
+    browser.fill("governance.update_strategy_action", report, id=amended.aims[0].actions[0].id)
+    if reader == "member":
+        another_browser.sign_in(make.colleague(make.voting_member()))
+    page = another_browser.get("governance.strategy_action", id=action.id)
+    assert "Well begun." in page.text
+    assert ("Fjord may leave." in page.text) is (reader == "member")
+    version = another_browser.get("governance.strategy_version", id=action.aim.strategy_id)
+    for each in (page, version):
+        assert each.select_one("main p strong").text == ("21" if reader == "member" else "25")
+
+
+def test_an_action_says_when_its_version_is_not_in_force(browser, make, action, amended):
+    def text_of(each):
+        return browser.get("governance.strategy_action", id=each.id).text
+
+    [copy] = amended.aims[0].actions
+    browser.press("governance.strategy_version", "Let it be read", id=amended.id)
+    assert "This is a draft to read." in text_of(copy)
+    adopt(browser, make, amended)
+    assert "This is a draft to read." not in text_of(copy)
+    assert "A later version has replaced this one." in text_of(action)

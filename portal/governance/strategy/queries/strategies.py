@@ -1,7 +1,7 @@
 """Versions of the strategy, their actions with the figures of today, and reviews."""
 
 from collections.abc import Collection, Mapping, Sequence
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, exists, extract, or_, select, true
@@ -27,7 +27,7 @@ from portal.models import (
     StrategyState,
     WrittenProcedure,
 )
-from portal.platform import language
+from portal.platform import cluster, language
 from portal.platform.paging import Order, PageOfRows, page
 
 #: So many reviews, versions and resolutions are listed: more than decades bring.
@@ -178,25 +178,49 @@ def counts_for(strategy: Strategy, reading: type[StrategyReading]) -> ColumnElem
         return true()
     month = extract("year", reading.read_on) * 100 + extract("month", reading.read_on)
     adopted_on = present(strategy.resolution).decided_on
-    going_on = (
+    going_on = later_copies(reading, since=adopted_on).where(
+        Strategy.first_year > strategy.first_year,
+        reading.read_on > Resolution.decided_on,
+        month > Strategy.first_year * 100 + 1,
+    )
+    return ~going_on.exists()
+
+
+def is_readable(
+    strategy: Strategy, reading: type[StrategyReading], *, actor: Actor | None
+) -> ColumnElement[bool]:
+    """Return what is true of readings but those told for a later version that one may not read."""
+    if strategy.state is not StrategyState.REPLACED:
+        return true()
+    visible = Strategy.visible_to(actor).with_only_columns(Strategy.id).correlate(None)
+    adopted_on = present(strategy.resolution).decided_on
+    closed = later_copies(reading, since=adopted_on).where(
+        Strategy.id.not_in(visible), cluster.day_of(reading.created_at) >= Resolution.decided_on
+    )
+    return ~closed.exists()
+
+
+def later_copies(reading: type[StrategyReading], *, since: date) -> Select[UUID]:
+    """Select the copies of a reading's action in the versions that were adopted since a day."""
+    return (
         select(StrategyAction.id)
         .join(StrategyAction.aim)
         .join(StrategyAim.strategy)
         .join(Strategy.resolution)
         .where(StrategyAction.first_id == reading.action_id, Strategy.state.in_(ONCE_IN_FORCE))
-        .where(Strategy.first_year > strategy.first_year, Resolution.decided_on >= adopted_on)
-        .where(reading.read_on > Resolution.decided_on, month > Strategy.first_year * 100 + 1)
+        .where(Resolution.decided_on >= since)
+        .correlate(reading)
     )
-    return ~going_on.correlate(reading).exists()
 
 
 def latest_readings(
-    actions: Collection[StrategyAction], of: Strategy
+    actions: Collection[StrategyAction], of: Strategy, *, actor: Actor | None
 ) -> Mapping[UUID, StrategyReading]:
     """Return how far actions are, by the `history_id` that their readings belong to."""
     latest = (
         select(LaterReading.id)
         .where(LaterReading.action_id == StrategyReading.action_id, counts_for(of, LaterReading))
+        .where(is_readable(of, LaterReading, actor=actor))
         .order_by(LaterReading.read_on.desc(), LaterReading.id.desc())
         .limit(1)
         .correlate(StrategyReading)
@@ -207,7 +231,12 @@ def latest_readings(
     return {reading.action_id: reading for reading in db.session.scalars(query)}
 
 
-def readings(action: StrategyAction, mark: str | None) -> PageOfRows:
+def latest_reading(action: StrategyAction, *, actor: Actor | None) -> StrategyReading | None:
+    """Return how far one action is."""
+    return latest_readings([action], action.aim.strategy, actor=actor).get(action.history_id)
+
+
+def readings(action: StrategyAction, mark: str | None, *, actor: Actor | None) -> PageOfRows:
     """Return a page of an action's readings, the latest first.
 
     What was told of a day once more puts right what was told before.
@@ -218,7 +247,7 @@ def readings(action: StrategyAction, mark: str | None) -> PageOfRows:
         LaterReading.id > StrategyReading.id,
     )
     query = select(StrategyReading).where(StrategyReading.action_id == action.history_id)
-    query = query.where(~put_right)
+    query = query.where(~put_right, is_readable(action.aim.strategy, StrategyReading, actor=actor))
     return page(query, Order(StrategyReading.read_on, StrategyReading.id, descending=True), mark)
 
 

@@ -56,7 +56,7 @@ def show(strategy: Strategy) -> ResponseReturnValue:
     return render_template(
         "governance/strategy/strategy.html",
         strategy=strategy,
-        readings=queries.latest_readings(actions, strategy),
+        readings=queries.latest_readings(actions, strategy, actor=actor),
         reviews=queries.reviews(actor=actor),
         draft=queries.draft_to_read(actor=actor),
         progress=rules.progress,

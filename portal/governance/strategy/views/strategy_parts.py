@@ -80,8 +80,8 @@ def strategy_action(action: StrategyAction) -> ResponseReturnValue:
     return render_template(
         "governance/strategy/action.html",
         action=action,
-        latest=queries.latest_readings([action], action.aim.strategy).get(action.history_id),
-        readings=queries.readings(action, request.args.get("mark")),
+        latest=queries.latest_reading(action, actor=actor),
+        readings=queries.readings(action, request.args.get("mark"), actor=actor),
         thoughts=queries.thoughts_in(action, actor=actor),
         progress=rules.progress,
         updates=actor is not None and readings.may_update(action, actor=actor),
@@ -121,7 +121,7 @@ def update_strategy_action(action: StrategyAction, form: UpdateForm) -> Response
     """Say how far an action is today."""
     if not form.accepted:
         readings.require_updater(action, actor=current_actor())
-        latest = queries.latest_readings([action], action.aim.strategy).get(action.history_id)
+        latest = queries.latest_reading(action, actor=current_actor())
         return form.page("governance/strategy/update.html", action=action, latest=latest)
     value = form.value.data if form.measured else None
     reading = {"read_on": form.read_on.data, "note": form.note.data or "", "key": form.key.data}
