@@ -150,7 +150,10 @@ def edit(
 ) -> None:
     """Change an item, and perhaps add a paper. What was resolved about it freezes it."""
     lock_item(item, actor=actor)
-    require_version(item, version, theirs={name: getattr(item, name) for name in asdict(words)})
+    stored = {name: getattr(item, name) for name in asdict(words)}
+    require_version(item, version, theirs=stored)
+    if stored == asdict(words) and paper is None:  # or members would read that it was changed
+        return
     was_to_decide = item.purpose is AgendaPurpose.DECIDE
     decides = words.purpose is AgendaPurpose.DECIDE and not was_to_decide
     changed = (words.proposal, words.purpose) != (item.proposal, item.purpose) or paper is not None

@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from portal.governance.meetings import jobs
 from portal.models import BodyKind, BodyMeetingState, SeatRole
 from tests.factories.base import days
@@ -62,3 +64,12 @@ def test_a_deputy_who_represents_a_member_stays_called_to_the_assembly(browser, 
         browser.send("governance.answer_meeting", id=meeting.id, answer=answer)
     [letter] = (each for each in mails() if each.recipient == representative.email)
     assert "METHOD:REQUEST" in letter.calendar
+
+
+@pytest.mark.parametrize("change", [{}, {"text": "Other terms."}])
+def test_only_an_item_that_was_changed_is_called_so(browser, meeting, kari, per, change):
+    browser.sign_in(kari)
+    browser.fill("governance.edit_item", change, id=meeting.items[0].id)
+    browser.sign_in(per)
+    page = browser.get("governance.meeting", id=meeting.id)
+    assert ("Changed after the call" in page.text) is bool(change)
