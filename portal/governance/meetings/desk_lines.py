@@ -249,7 +249,7 @@ def minutes_to_approve(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """
     if not actor.seats and policy.office(actor):
         return None
-    seats = select(BodySeat.id).where(BodySeat.person_id == actor.id, BodySeat.votes)
+    seats = select(BodySeat.id).where(BodySeat.person_id == actor.id)
     in_person, for_member = (
         exists().where(
             answer.meeting_id == BodyMeeting.id,
@@ -259,7 +259,7 @@ def minutes_to_approve(*, actor: Actor, now: datetime) -> DeskQuery | None:
             answer.correction == "",
         )
         for answer, mine in (
-            (MeetingAttendance, MeetingAttendance.seat_id.in_(seats)),
+            (MeetingAttendance, MeetingAttendance.seat_id.in_(seats) & MeetingAttendance.had_vote),
             (MemberAttendance, MemberAttendance.organisation_id.in_(actor.represented_ids)),
         )
     )

@@ -264,4 +264,4 @@ def written_is_open(procedure: WrittenProcedure, *, now: datetime) -> bool:
 
 def can_still_approve(row: MeetingAttendance) -> bool:
     """Tell whether somebody has a vote and has not approved, or a correction to take back."""
-    return bool(row.correction) or (row.seat.votes and row.approved_number is None)
+    return bool(row.correction) or (row.had_vote and row.approved_number is None)

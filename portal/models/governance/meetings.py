@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import date, datetime
-from typing import Any
+from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
 from sqlalchemy import (
@@ -21,7 +21,7 @@ from sqlalchemy import (
     select,
     true,
 )
-from sqlalchemy.orm import Mapped, mapped_column, relationship
+from sqlalchemy.orm import Mapped, column_property, mapped_column, relationship
 
 from portal.core import clock
 from portal.core.wording import Bilingual
@@ -193,11 +193,35 @@ class MeetingAttendance(Row):
 
     meeting: Mapped[BodyMeeting] = relationship()
     seat: Mapped[BodySeat] = relationship()
+    if TYPE_CHECKING:
+        had_vote: Mapped[bool]
 
     @property
     def was_there(self) -> bool:
         """Whether they came."""
         return self.presence is Presence.PRESENT
+
+
+def came_with_vote() -> ColumnElement[bool]:
+    """Return what is true of who came with a vote: a deputy only in place of their member."""
+    other, member = MeetingAttendance.__table__.alias().c, BodySeat.__table__.alias().c
+    stepped_out = exists().where(
+        Recusal.person_id == member.person_id,
+        Recusal.item_id == AgendaItem.id,
+        AgendaItem.meeting_id == other.meeting_id,
+    )
+    member_voted = exists().where(
+        member.id == BodySeat.deputy_of_id,
+        other.seat_id == member.id,
+        other.meeting_id == MeetingAttendance.meeting_id,
+        other.presence == Presence.PRESENT,
+        ~stepped_out.correlate_except(Recusal, AgendaItem),
+    ).correlate(BodySeat, MeetingAttendance)  # fmt: skip
+    votes = exists().where(BodySeat.id == MeetingAttendance.seat_id, BodySeat.votes, ~member_voted)
+    return and_(MeetingAttendance.presence == Presence.PRESENT, votes.correlate_except(BodySeat))
+
+
+MeetingAttendance.had_vote = column_property(came_with_vote(), deferred=True)
 
 
 class MemberAttendance(Row):

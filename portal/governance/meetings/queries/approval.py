@@ -87,7 +87,7 @@ def read_approval(
     came = sorted(
         (row for row in people if row.was_there), key=lambda row: row.seat.person.name_key
     )
-    there = [(row.seat.person.name, row.seat.votes, row.approved_number) for row in came]
+    there = [(row.seat.person.name, row.had_vote, row.approved_number) for row in came]
     there += [(row.name, row.votes, row.approved_number) for row in members]
     return Approval(
         day=db.session.scalar(last),

@@ -6,7 +6,7 @@ from datetime import date
 from uuid import UUID
 
 from sqlalchemy import select
-from sqlalchemy.orm import joinedload
+from sqlalchemy.orm import joinedload, undefer
 
 from portal.core.errors import present
 from portal.extensions import db
@@ -82,7 +82,8 @@ def attendances(meeting: BodyMeeting) -> Sequence[MeetingAttendance]:
     """Return who was at a meeting, and who was not."""
     rows = select(MeetingAttendance).where(MeetingAttendance.meeting_id == meeting.id)
     seat = joinedload(MeetingAttendance.seat).joinedload(BodySeat.person)
-    return db.session.scalars(rows.options(seat).order_by(MeetingAttendance.id)).all()
+    whole = rows.options(seat, undefer(MeetingAttendance.had_vote))
+    return db.session.scalars(whole.order_by(MeetingAttendance.id)).all()
 
 
 def readable_minutes(

@@ -260,7 +260,7 @@ def pending_approvers(
     """
     approvers = still_seated(meeting, there, now=now)
     if not approvers and not of_members(meeting):
-        approvers = [row for row in there if row.was_there and row.seat.votes]
+        approvers = [row for row in there if row.had_vote]
     return [row for row in approvers if row.approved_number is None]
 
 
@@ -272,14 +272,12 @@ def still_seated(
         BodySeat.body_id == meeting.body_id, *seat_is_held(now=now)
     )
     people = set(db.session.scalars(sit))
-    return [
-        row for row in there if row.was_there and row.seat.votes and row.seat.person_id in people
-    ]
+    return [row for row in there if row.had_vote and row.seat.person_id in people]
 
 
 def people_to_approve(there: Sequence[MeetingAttendance]) -> Sequence[Person]:
     """Return who was there with a vote and can be written to, also if they have left the body."""
-    came = [row.seat.person_id for row in there if row.was_there and row.seat.votes]
+    came = [row.seat.person_id for row in there if row.had_vote]
     people = select(Person).where(Person.id.in_(came), *is_notified())
     return db.session.scalars(people.order_by(Person.id)).all()
 
@@ -348,7 +346,7 @@ def approve(
     if read_number is not None and read_number != latest:
         raise Refused(CORRECTED)
     for row in answers:
-        votes = isinstance(row, MemberAttendance) or row.seat.votes
+        votes = isinstance(row, MemberAttendance) or row.had_vote
         row.approved_number, row.correction = latest if votes else None, ""
     audit.record(MeetingAction.MINUTES_APPROVED, meeting, actor=actor, now=now)
     if not is_waited_for(meeting, now=now) and not approval.is_disputed(meeting):
