@@ -170,6 +170,14 @@ UNENTERED = {
     "money.budget": N_("Nobody has entered a budget for this period."),
     "money.spent": N_("Nobody has entered what was paid in this period."),
 }
+#: What is said of a report whose content has one of these marks.
+NOTED_GAPS = {
+    "lists_cleared": N_("The lists behind the numbers have been cleared."),
+    "unjudged": N_("Some milestones are handed in and not judged yet. Until then they count as not"
+                   " achieved."),
+    "entered_late": N_("A cohort was entered in the portal after it had begun. Its applications,"
+                       " hours and milestones from before that may be missing."),
+}  # fmt: skip
 
 
 def sections_of(report: FunderReport) -> Sequence[ReportSection]:
@@ -363,13 +371,7 @@ def describe_gaps(report: FunderReport) -> Sequence[str]:
             translate(N_("The period was not over on that day: it lasts until %(day)s."),
                       day=language.day(report.to_on))
         )  # fmt: skip
-    if report.content.get("lists_cleared"):
-        notes.append(translate(N_("The lists behind the numbers have been cleared.")))
-    if report.content.get("unjudged"):
-        notes.append(
-            translate(N_("Some milestones are handed in and not judged yet. Until then they count"
-                         " as not achieved."))
-        )  # fmt: skip
+    notes += [translate(text) for key, text in NOTED_GAPS.items() if report.content.get(key)]
     if numbers.get("answers.asked", 0) > numbers.get("answers.answered", 0):
         notes.append(translate(N_("Some requests for figures have no answer.")))
     if numbers.get("hours.by_one"):

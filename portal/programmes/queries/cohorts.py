@@ -42,7 +42,7 @@ from portal.platform.organisations import (
 from portal.platform.paging import Order, PageOfRows, page
 from portal.programmes.audit_actions import CohortAction
 from portal.programmes.queries.offers import select_offered_companies
-from portal.programmes.rules.cohorts import IN_A_PLACE, LEFT, PRESENT
+from portal.programmes.rules.cohorts import IN_A_PLACE, LEFT, PRESENT, is_for_the_record
 
 
 def cohort(id: UUID, *, actor: Actor) -> Cohort:
@@ -307,8 +307,11 @@ def companies_asked_for_final_figures(cohort: Cohort) -> Sequence[Participation]
 def nothing_to_sign(cohort: Cohort) -> Sequence[Participation]:
     """Return the companies that came without an offer before the agreement was written.
 
-    Where staff entered what a place was worth, nothing is left to sign.
+    Where staff entered what a place was worth, nothing is left to sign, nor in a cohort that was
+    entered only after its last day.
     """
+    if is_for_the_record(cohort):
+        return []
     signed = exists().where(
         Offer.application_id == Participation.application_id, Offer.state == OfferState.ACCEPTED
     )

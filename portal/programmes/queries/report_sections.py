@@ -12,7 +12,6 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import ColumnElement, and_, case, exists, func, literal, or_, select
 from sqlalchemy.orm import aliased
 
-from portal.aid.queries.accounts import has_no_aid
 from portal.aid.queries.ledger import join_organisation
 from portal.core.vocabulary import Word
 from portal.extensions import db
@@ -217,17 +216,6 @@ def places(programme: Programme, period: Period) -> Rows:
         )
         .order_by(Organisation.name_key, Participation.id)
     ).all()  # fmt: skip
-
-
-def count_places_without_aid(programme: Programme, period: Period) -> int:
-    """Count the places that began in a time, and of which nobody entered their worth.
-
-    The aid of an earlier place belongs to the report of its own time.
-    """
-    statement = select(Participation.id).join(Participation.cohort)
-    unknown = db.session.scalars(statement.where(Cohort.programme_id == programme.id, has_no_aid()))
-    began = {row.id for row in places(programme, period) if row.joined_on >= period.from_on}
-    return len(began.intersection(unknown))
 
 
 def count_companies(places: Rows) -> int:

@@ -82,12 +82,13 @@ def times_of_stay(stay: ParticipationPeriod) -> Iterator[FigureTime]:
         return
     # Entered after its last yearly figures, it has nothing to compare with a start.
     is_followed = (stay.entered_on or first) <= months_after(last, YEAR * YEARS_AFTERWARDS)
-    yield FigureTime(FigureMoment.START, 0, first, stay.entered_on if is_followed else None)
+    known_on = stay.entered_on if is_followed else None
+    yield FigureTime(FigureMoment.START, 0, first, known_on)
     months = QUARTER
     while (day := months_after(first, months)) < last:
         yield FigureTime(FigureMoment.DURING, months, day)
         months += QUARTER
-    yield FigureTime(FigureMoment.END, 0, last)
+    yield FigureTime(FigureMoment.END, 0, last, known_on)
     yield from times_afterwards(last)
 
 
@@ -125,7 +126,7 @@ def find_due(
 ) -> FigureTime | None:
     """Return the newest time that has come, unless it or a later one was asked about.
 
-    A start of which we heard only after that time comes first: all else is compared with it.
+    A start or an end of which we heard only after that time comes first: they are compared.
     """
     if any(each.fate in OVER for each in earlier):
         return None

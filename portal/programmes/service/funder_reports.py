@@ -25,12 +25,8 @@ from portal.programmes import policy
 from portal.programmes.audit_actions import ProgrammeAction
 from portal.programmes.queries import funder_reports as queries
 from portal.programmes.queries.report_figures import figures
-from portal.programmes.queries.report_sections import (
-    SECTIONS,
-    Period,
-    count_places_without_aid,
-    in_both_languages,
-)
+from portal.programmes.queries.report_gaps import count_places_without_aid, has_unrecorded_days
+from portal.programmes.queries.report_sections import SECTIONS, Period, in_both_languages
 from portal.programmes.rules.funder_reports import (
     ReportSection,
     changed_lists,
@@ -112,6 +108,7 @@ def finish(report_id: UUID, *, now: datetime) -> None:
     report.content = report.content | compare_with_last(report, now=now) | {
         "unjudged": has_unjudged_milestones(report),
         "without_aid": count_places_without_aid(report.programme, period),
+        "entered_late": has_unrecorded_days(report.programme, period),
     }  # fmt: skip
     report.progress = STEPS
     REPORT.make("finish", report, actor=PORTAL, now=now)

@@ -208,6 +208,8 @@ def write_agreement(
         raise Clash(theirs, version=latest.number)
     if support is None:
         support = latest.support if latest else []
+    if latest and (text_en, text_nb, support) == (latest.text_en, latest.text_nb, latest.support):
+        return latest  # or whoever is about to sign would be told that it changed
     agreement = Agreement(
         support=support,
         cohort_id=cohort.id,

@@ -18,6 +18,7 @@ from portal.programmes.forms.programmes import (
 from portal.programmes.queries import calls as call_queries
 from portal.programmes.queries import programmes as queries
 from portal.programmes.queries.cohort_sessions import has_session_before_start
+from portal.programmes.queries.cohorts import nothing_to_sign
 from portal.programmes.rules import calls as call_rules
 from portal.programmes.rules.support import support_lines
 from portal.programmes.service import programmes as service
@@ -174,7 +175,8 @@ def move_cohort(moved: queries.CohortMove) -> ResponseReturnValue:
 def write_agreement(cohort: Cohort, form: AgreementForm) -> ResponseReturnValue:
     """Write the next version of what companies sign."""
     if not form.accepted:
-        return form.page("programmes/programmes/agreement.html", cohort=cohort)
+        taken_in = not form.edited_version.data and nothing_to_sign(cohort)
+        return form.page("programmes/programmes/agreement.html", cohort=cohort, taken_in=taken_in)
     seen, actor = form.edited_version.data, current_actor()
     agreement = service.write_agreement(
         cohort,

@@ -24,8 +24,9 @@ def at(month, day=1):
 def make_year(make, programme):
     """A year of four companies, of which one left early."""
     cohort = make.Cohort(
-        programme=programme, name_en="Spring", starts_on=date(2025, 2, 1), ends_on=date(2025, 12, 1)
-    )
+        programme=programme, name_en="Spring", created_at=at(1),
+        starts_on=date(2025, 2, 1), ends_on=date(2025, 12, 1),
+    )  # fmt: skip
     scheme = make.AidScheme()
     mentor = make.Mentor()
     call = make.Call(closed=True, cohort=cohort)

@@ -42,6 +42,7 @@ def test_every_number_of_the_report_is_what_the_rows_of_the_demo_add_up_to(demo_
     report = db.session.scalars(select(FunderReport)).one()
     all_numbers = [number for section in sections_of(report) for number in section.numbers]
     assert {number.key: number.value for number in all_numbers} == NUMBERS
+    assert not report.content["entered_late"]
     assert {
         each.key: each.before for each in all_numbers if each.before is not None
     } == AT_THE_START
