@@ -190,6 +190,7 @@ def get_ready(office, folder):
     for number in (1, 2, 3):
         office.fill("How many points would you give yourselves?", "4")
         office.fill("What should the experts know?", f"Said of {number}")
+        assert office.is_asked_before_leaving()
         office.press("Save and go on")
     office.follow("Say when they come")
     office.fill("First day of the visit", f"{days(15):%Y-%m-%d}")

@@ -49,8 +49,7 @@ def index(form: BeginForm) -> ResponseReturnValue:
 def assessment(assessment: Assessment) -> ResponseReturnValue:
     """Show how far an assessment is, and what comes next."""
     if assessment.predates_portal:
-        page = "excellence/assessments/earlier_assessment.html"
-        return render_template(page, assessment=assessment, tasks=queries.tasks(assessment))
+        return earlier_assessment_page(assessment)
     now, experts = request_time(), queries.experts(assessment)
     tasks, starts_at = queries.tasks_with_advice(assessment), assessment.visit_starts_at
     return render_template(
@@ -69,6 +68,12 @@ def assessment(assessment: Assessment) -> ResponseReturnValue:
         stays_frozen=rules.not_reopenable(assessment, now=now),
         freeze_by=starts_at and rules.last_day_to_freeze(starts_at),
     )
+
+
+def earlier_assessment_page(assessment: Assessment) -> ResponseReturnValue:
+    """Show the certificate and the recommendations of a label from before the portal."""
+    page = "excellence/assessments/earlier_assessment.html"
+    return render_template(page, assessment=assessment, tasks=queries.tasks(assessment))
 
 
 @bp.route("/<uuid:id>/visit", methods=["GET", "POST"])

@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 from sqlalchemy import select
 
-from portal.models import Assessment, AssessmentState
+from portal.models import Assessment, AssessmentState, AssessmentTask
 from tests.factories.base import days
 from tests.feature.excellence.assessments.conftest import PDF
 
@@ -54,8 +54,9 @@ def test_entered_late_it_still_comes_before_the_assessment_under_way(browser, se
     assert RENEW not in browser.get("site.desk").text
     browser.fill("assessments.recommend", {"title": "Ask members yearly"}, id=earlier.id)
     assert "Ask members yearly" in browser.get("assessments.assessment", id=earlier.id).text
+    browser.fill("assessments.task", id=session.scalar(select(AssessmentTask.id)))
     browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
-    assert "Ask members yearly" in browser.get("assessments.pack", id=ready.id).text
+    assert "Ask members yearlyNoted as done on" in browser.get("assessments.pack", id=ready.id).text
 
 
 def test_it_is_corrected_like_any_certificate(browser, earlier):
