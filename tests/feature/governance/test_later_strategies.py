@@ -145,3 +145,19 @@ def test_an_action_says_when_its_version_is_not_in_force(browser, make, action, 
     adopt(browser, make, amended)
     assert "This is a draft to read." not in text_of(copy)
     assert "A later version has replaced this one." in text_of(action)
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("audience", [GovernanceAudience.MEMBERS, GovernanceAudience.EVERYBODY])
+def test_a_public_draft_shows_reports_only_to_readers_of_the_strategy_in_force(
+    browser, another_browser, make, action, amended, audience
+):
+    action.aim.strategy.audience, amended.audience = audience, GovernanceAudience.EVERYBODY
+    make.StrategyReading(action_id=action.id, value=21_00, note="Fjord may leave.")
+    browser.press("governance.strategy_version", "Let it be read", id=amended.id)
+    page = another_browser.get("governance.strategy_action", id=amended.aims[0].actions[0].id)
+    assert ("Fjord may leave." in page.text) is (audience is GovernanceAudience.EVERYBODY)
+    assert (
+        "also read what was reported"
+        in browser.get("governance.adopt_strategy", id=amended.id).text
+    )

@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, exists, extract, or_, select, true
+from sqlalchemy import ColumnElement, Select, exists, extract, func, or_, select, true
 from sqlalchemy.orm import aliased, joinedload, selectinload
 
 from portal.core.errors import present
@@ -189,10 +189,18 @@ def counts_for(strategy: Strategy, reading: type[StrategyReading]) -> ColumnElem
 def is_readable(
     strategy: Strategy, reading: type[StrategyReading], *, actor: Actor | None
 ) -> ColumnElement[bool]:
-    """Return what is true of readings but those told for a later version that one may not read."""
+    """Return what is true of readings but those told for another version that one may not read.
+
+    All copies of an action share them. Only its adoption lets a version show the earlier ones.
+    """
+    visible = Strategy.visible_to(actor).with_only_columns(Strategy.id).correlate(None)
+    if strategy.state is StrategyState.PROPOSED:
+        history_id = func.coalesce(StrategyAction.first_id, StrategyAction.id)
+        closed = select(StrategyAction.id).join(StrategyAction.aim).join(StrategyAim.strategy)
+        closed = closed.where(Strategy.state == StrategyState.ADOPTED, Strategy.id.not_in(visible))
+        return ~closed.where(history_id == reading.action_id).correlate(reading).exists()
     if strategy.state is not StrategyState.REPLACED:
         return true()
-    visible = Strategy.visible_to(actor).with_only_columns(Strategy.id).correlate(None)
     adopted_on = present(strategy.resolution).decided_on
     closed = later_copies(reading, since=adopted_on).where(
         Strategy.id.not_in(visible), cluster.day_of(reading.created_at) >= Resolution.decided_on
