@@ -376,7 +376,7 @@ def test_names_stand_only_where_their_givers_agreed(office, make, session):
     page = office.get("governance.consultation_thoughts", id=asked.id)
     assert "Open AS" in page.text
     assert "Quiet AS" not in page.text
-    assert "A member" in page.text
+    assert "Without a name" in page.text
 
 
 def test_who_sits_in_person_has_a_voice_and_who_sits_for_a_member_shares_its_one(
