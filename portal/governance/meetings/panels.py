@@ -8,8 +8,8 @@ from portal.core.hooks import hook_into
 from portal.governance.bodies.panels import OF_BODY
 from portal.governance.meetings import policy
 from portal.governance.meetings.queries import meetings, resolutions, written_procedures
-from portal.governance.meetings.rules import NOT_HELD_YET
-from portal.models import Actor, AgendaItem, Body, BodyMeeting, WrittenProcedure
+from portal.governance.meetings.rules import has_sent_minutes
+from portal.models import Actor, AgendaItem, Body, BodyMeeting, BodyMeetingState, WrittenProcedure
 from portal.web import files
 from portal.web.panels import Panel, sort_panels
 
@@ -29,9 +29,10 @@ def of_meeting(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Sequence
     return sort_panels(subject(meeting, actor=actor, now=now) for subject in OF_MEETING)
 
 
-def of_coming_meeting(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Sequence[Panel]:
-    """Return those panels until a meeting is held; then they stand with its minutes."""
-    return of_meeting(meeting, actor=actor, now=now) if meeting.state in NOT_HELD_YET else ()
+def until_minuted(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Sequence[Panel]:
+    """Return those panels until the minutes are sent; then they stand with these."""
+    is_over = has_sent_minutes(meeting) or meeting.state is BodyMeetingState.CANCELLED
+    return () if is_over else of_meeting(meeting, actor=actor, now=now)
 
 
 def init_app() -> None:

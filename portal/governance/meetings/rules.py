@@ -203,6 +203,11 @@ def approved_quorum(meeting: BodyMeeting) -> Quorum | None:
     return Quorum(there=there, of=of, needed=meeting.approved_votes_needed)
 
 
+def has_sent_minutes(meeting: BodyMeeting) -> bool:
+    """Tell whether minutes were ever sent, also if they are being corrected."""
+    return meeting.state in MINUTES_SENT or meeting.approved_votes_there is not None
+
+
 def final_quorum(meeting: BodyMeeting) -> Quorum | None:
     """Return the votes that the minutes give, unless who came is being corrected."""
     return approved_quorum(meeting) if meeting.state in MINUTES_SENT else None

@@ -130,7 +130,8 @@ def named_deputy(ballot: Ballot, organisation_name: str, person: Person) -> Lett
     values = values_of(ballot, organisation_name)
     when = N_("You can vote from %(opens)s until %(closes)s.")
     if ballot.secret:
-        when = N_("The vote is secret and held in the meeting, on %(opens)s. Be there for them.")
+        when = N_("The vote is secret and held in the meeting, on %(opens)s. Be there for them:"
+                  " they can tell you where, and when the meeting begins.")  # fmt: skip
     return letters(
         ballot,
         [person],

@@ -5,15 +5,16 @@ from portal.core.wording import N_
 from portal.models import BallotAnswer, BallotKind, BallotOption
 from portal.platform.language import translate
 
-NOBODY = N_("None of them")
+#: Not “none of them”: it is no vote against anybody.
+BLANK = N_("Blank vote")
 
 
 def name_option(option: BallotOption) -> str:
     """Return what an option is called; candidates who would read alike get their number."""
     if option.person is None:
         in_election = option.ballot.kind is BallotKind.ELECTION
-        nobody = in_election and option.answer is BallotAnswer.ABSTAIN
-        return translate(NOBODY if nobody else option.answer.label)
+        is_blank = in_election and option.answer is BallotAnswer.ABSTAIN
+        return translate(BLANK if is_blank else option.answer.label)
     name = name_with_organisation(option)
     alike = (name_with_organisation(each).casefold() for each in namesakes(option))
     return f"{name} (#{option.position})" if name.casefold() in alike else name
