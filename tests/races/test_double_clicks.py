@@ -20,8 +20,9 @@ def test_both_halves_of_a_double_click_lead_to_what_was_made(app, browser, sessi
 def test_what_a_place_brings_makes_one_version_of_the_agreement(app, browser, session, make):
     cohort = make.Cohort()
     make.Agreement(cohort_id=cohort.id)
-    make.AidScheme()
+    line = {"kind": "hours", "quantity": "20", "worth": "1150", "scheme": make.AidScheme().key}
+    hours = {f"lines-0-{name}": value for name, value in line.items()}
     browser.sign_in(make.staff("programmes"))
-    answers = click_twice(app, browser, "programmes.write_package", {}, id=cohort.id)
+    answers = click_twice(app, browser, "programmes.write_package", hours, id=cohort.id)
     assert sorted(each.status_code for each in answers) == [302, 422]
     assert session.scalar(select(func.max(Agreement.number))) == 2
