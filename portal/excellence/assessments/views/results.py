@@ -110,7 +110,9 @@ def earlier_label(form: EarlierLabelForm) -> ResponseReturnValue:
     """Enter the label that the cluster won before it had the portal."""
     if not form.accepted:
         closed = certificates.why_no_earlier_label()
-        return form.page("excellence/assessments/earlier_label.html", closed=closed)
+        return form.page(
+            "excellence/assessments/earlier_label.html", assessment=None, closed=closed
+        )
     assessment = certificates.enter_earlier_label(
         form.words(), form.file.upload, key=form.key.data, actor=current_actor(), now=request_time()
     )

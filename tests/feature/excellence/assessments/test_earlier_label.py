@@ -60,6 +60,7 @@ def test_entered_late_it_still_comes_before_the_assessment_under_way(browser, se
 
 
 def test_it_is_corrected_like_any_certificate(browser, earlier):
+    assert "gold.pdf" in browser.get("assessments.certificate", id=earlier.id).text
     browser.fill("assessments.certificate", gold(-30, 700), id=earlier.id)
     assert RENEW not in browser.get("site.desk").text
     page = browser.fill("assessments.certificate", gold(3, 700), id=earlier.id, expect=422)
