@@ -29,7 +29,7 @@ def of_meeting(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Sequence
     return sort_panels(subject(meeting, actor=actor, now=now) for subject in OF_MEETING)
 
 
-def until_minuted(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Sequence[Panel]:
+def of_unminuted_meeting(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Sequence[Panel]:
     """Return those panels until the minutes are sent; then they stand with these."""
     is_over = has_sent_minutes(meeting) or meeting.state is BodyMeetingState.CANCELLED
     return () if is_over else of_meeting(meeting, actor=actor, now=now)

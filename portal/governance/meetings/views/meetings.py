@@ -15,7 +15,7 @@ from portal.governance.meetings.forms.meetings import (
     EnterMeetingForm,
     PlanMeetingForm,
 )
-from portal.governance.meetings.panels import until_minuted
+from portal.governance.meetings.panels import of_unminuted_meeting
 from portal.governance.meetings.queries import approval
 from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries import members as member_queries
@@ -106,7 +106,7 @@ def meeting(meeting: BodyMeeting) -> ResponseReturnValue:
         moves={move.name for move in MEETING.open_to(meeting, actor=actor)},
         begun=meeting.starts_at <= now, missed=rules.is_missed(meeting, now=now),
         joins=rules.is_joined_now(meeting, now=now),
-        panels=until_minuted(meeting, actor=actor, now=now),
+        panels=of_unminuted_meeting(meeting, actor=actor, now=now),
         **member_queries.attendance_summary(meeting, actor=actor, now=now),
     )  # fmt: skip
 
@@ -117,7 +117,7 @@ def edit_meeting(meeting: BodyMeeting, form: EditMeetingForm) -> ResponseReturnV
     """Change when and where a meeting is."""
     if not form.accepted:
         closed = service.why_not_editable(meeting, now=request_time())
-        panels = until_minuted(meeting, actor=current_actor(), now=request_time())
+        panels = of_unminuted_meeting(meeting, actor=current_actor(), now=request_time())
         page = "governance/meetings/edit.html"
         return form.page(page, meeting=meeting, panels=panels, closed=closed)
     version, actor, now = form.edited_version.data, current_actor(), request_time()
@@ -153,7 +153,7 @@ def cancel_meeting(meeting: BodyMeeting, form: CancelForm) -> ResponseReturnValu
     if not form.accepted:
         closed = MEETING.why_closed("cancel", meeting, actor=current_actor())
         page = "governance/meetings/cancel.html"
-        panels = until_minuted(meeting, actor=current_actor(), now=now)
+        panels = of_unminuted_meeting(meeting, actor=current_actor(), now=now)
         return form.page(page, meeting=meeting, missed=missed, panels=panels, closed=closed)
     service.cancel(meeting, reason=form.reason.data or "", actor=current_actor(), now=now)
     if missed:
