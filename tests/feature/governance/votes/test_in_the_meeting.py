@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import select
 
-from portal.models import Ballot, BodyKind, BodyMeeting
+from portal.models import Ballot, BodyKind, BodyMeeting, OutgoingMail
 from tests.support.statements import recorded_statements
 
 
@@ -89,3 +89,13 @@ def test_the_quorum_shows_before_and_during_the_vote(browser, make, at, agm):
         at(moment)
         browser.sign_in(make.staff("membership"))
         assert "Quorum 66 % of all votes" in words(browser.get("governance.ballot", id=ballot.id))
+
+
+def test_a_deputy_is_told_whom_to_ask_for_the_place(browser, session, make, agm):
+    _meeting, ballot, (alfa, *_others) = agm()
+    deputy = make.colleague(alfa, "member")
+    browser.sign_in(make.colleague(alfa))
+    named = {"colleague": str(deputy.id)}
+    browser.fill("governance.name_deputy", named, id=ballot.id, slug=alfa.slug)
+    text = session.scalars(select(OutgoingMail.text).filter_by(recipient=deputy.email)).one()
+    assert "they can tell you where" in " ".join(text.split())
