@@ -153,17 +153,18 @@ def make_curve(figure: Figure, rows: Sequence[OwnRow], others: Sequence[int]) ->
     large = figure.unit is FigureUnit.MONEY and any(
         row.FigureValue.hundredths >= THOUSANDS for row in shown
     )
-    divisor = 100_000 if large else 100
     half = find_middle_half(others)
     return Curve(
         figure=figure,
         in_thousands=large,
-        points=[
-            Point(
-                write_month(row.FigureRequest.as_of),
-                round(row.FigureValue.hundredths / divisor, 0 if large else 2),
-            )
-            for row in shown
-        ],
+        points=[make_point(row, in_thousands=large) for row in shown],
         others=half and (write_figure(half[0], figure.unit), write_figure(half[1], figure.unit)),
     )
+
+
+def make_point(row: OwnRow, *, in_thousands: bool) -> Point:
+    """Return a value as it is drawn. A small amount keeps decimals, or it would read as 0."""
+    hundredths = row.FigureValue.hundredths
+    decimals = 0 if in_thousands and hundredths >= THOUSANDS else 2
+    value = round(hundredths / (100_000 if in_thousands else 100), decimals)
+    return Point(write_month(row.FigureRequest.as_of), value)

@@ -123,6 +123,13 @@ def test_a_long_curve_keeps_its_start(app, session, make):
     assert [point.value for point in curve.points] == [1, 4, 5, 6, 7, 8]
 
 
+def test_a_small_amount_beside_a_large_one_is_not_drawn_as_zero(browser, link, answer_on):
+    browser.fill("figures.answer", {"figure_turnover": "300"}, token=link)
+    answer_on((2026, 8, 31), {"figure_turnover": "40 400"})
+    page = browser.get("figures.answer", token=link)
+    assert [value.text for value in page.select(".chart .value")] == ["0.3", "40"]
+
+
 def test_a_refused_amount_says_if_currency_or_sign_is_wrong(browser, link):
     for typed, reason in (
         ("EUR 50 000", "Write the amount in NOK"),
