@@ -62,8 +62,10 @@ def enter_certificate(
 
 
 def why_no_earlier_label() -> Sentence | None:
-    """Say that a label is known already: the next one comes of an assessment in the portal."""
-    return HAS_LABEL if queries.has_passed() else None
+    """Say that a label is known already, or that there are no indicators to file it under."""
+    if queries.has_passed():
+        return HAS_LABEL
+    return None if queries.oldest_set() else NO_SET
 
 
 def enter_earlier_label(
@@ -78,8 +80,6 @@ def enter_earlier_label(
     if reason := why_no_earlier_label():
         raise Refused(reason)
     oldest = queries.oldest_set()  # it is scored with none, and this one is never thrown away
-    if oldest is None:
-        raise Refused(NO_SET)
     assessment = Assessment(id=key, indicator_set=oldest, state=AssessmentState.PASSED)
     save_certificate(assessment, words, upload, actor=actor, now=now)
     return assessment

@@ -88,6 +88,13 @@ def test_a_second_click_enters_it_once_and_a_colleague_is_told(
     assert len(passed(session)) == 1
 
 
+def test_missing_indicators_are_named_before_anything_is_typed(browser, office):
+    page = browser.get("assessments.earlier_label")
+    assert "There are no indicators yet." in page.text
+    assert not page.select("#certificate_name")
+    browser.send("assessments.earlier_label", gold(), expect=409)
+
+
 def test_it_has_no_evidence_visit_or_points(browser, earlier):
     browser.get("assessments.pack", id=earlier.id, expect=404)
     for page in ("freeze", "visit", "give_up", "invite_expert"):
