@@ -2,7 +2,7 @@
 
 import sqlite3
 from datetime import UTC, datetime
-from time import monotonic
+from time import monotonic, sleep
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import Connection, Engine, event
@@ -30,11 +30,25 @@ def init_engine(engine: Engine) -> None:
 def connect(connection: sqlite3.Connection, _record: object) -> None:
     """Set up a new connection."""
     connection.isolation_level = None  # SQLAlchemy says BEGIN, below, in place of the driver
-    connection.execute("PRAGMA journal_mode = WAL")
+    enable_wal(connection)
     connection.execute("PRAGMA synchronous = NORMAL")
     connection.execute("PRAGMA foreign_keys = ON")
     connection.create_function("timezone", 2, timezone, deterministic=True)
     connection.create_function("lower", 1, lower, deterministic=True)
+
+
+def enable_wal(connection: sqlite3.Connection) -> None:
+    """Turn on the write-ahead log. SQLite does not wait by itself while another process does so."""
+    until = monotonic() + PATIENCE
+    while True:
+        try:
+            connection.execute("PRAGMA journal_mode = WAL")
+        except sqlite3.OperationalError as error:
+            if error.sqlite_errorcode != sqlite3.SQLITE_BUSY or monotonic() > until:
+                raise
+            sleep(0.01)
+        else:
+            return
 
 
 def lower(value: str | float | None) -> str | float | None:
