@@ -44,7 +44,7 @@ def enable_wal(connection: sqlite3.Connection) -> None:
         try:
             connection.execute("PRAGMA journal_mode = WAL")
         except sqlite3.OperationalError as error:
-            if error.sqlite_errorcode != sqlite3.SQLITE_BUSY or monotonic() > until:
+            if monotonic() > until or not is_busy(error):
                 raise
             sleep(0.01)
         else:
@@ -87,16 +87,15 @@ def begin_immediate(connection: Connection, *, last_try: bool) -> bool:
     try:
         connection.exec_driver_sql("BEGIN IMMEDIATE")
     except OperationalError as error:
-        if last_try or not is_busy(error):
+        if last_try or not is_busy(error.orig):
             raise
         return False
     return True
 
 
-def is_busy(error: OperationalError) -> bool:
-    """Tell whether somebody else is writing."""
-    driver_error = error.orig
+def is_busy(error: BaseException | None) -> bool:
+    """Tell whether an error of the driver says that somebody else is writing."""
     return (
-        isinstance(driver_error, sqlite3.OperationalError)
-        and driver_error.sqlite_errorcode & 0xFF == sqlite3.SQLITE_BUSY
+        isinstance(error, sqlite3.OperationalError)
+        and error.sqlite_errorcode & 0xFF == sqlite3.SQLITE_BUSY
     )
