@@ -135,6 +135,12 @@ def test_a_public_version_shows_no_report_on_a_later_one_for_members(
         assert each.select_one("main p strong").text == ("21" if reader == "member" else "25")
 
 
+def test_the_day_of_a_report_is_not_taken_for_a_deadline(browser, make, action):
+    make.StrategyReading(action_id=action.id)
+    page = browser.get("governance.strategy_version", id=action.aim.strategy_id)
+    assert page.select_one(".rows .when").text.startswith("Last reported on ")
+
+
 def test_an_action_says_when_its_version_is_not_in_force(browser, make, action, amended):
     def text_of(each):
         return browser.get("governance.strategy_action", id=each.id).text
