@@ -167,3 +167,24 @@ def test_a_public_draft_shows_reports_only_to_readers_of_the_strategy_in_force(
         "also read what was reported"
         in browser.get("governance.adopt_strategy", id=amended.id).text
     )
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("audience", [GovernanceAudience.MEMBERS, GovernanceAudience.EVERYBODY])
+def test_who_reports_reads_that_it_is_public_also_on_a_draft_for_members(
+    browser, action, amended, audience
+):
+    action.aim.strategy.audience = audience
+    for each in (action, amended.aims[0].actions[0]):
+        page = browser.get("governance.update_strategy_action", id=each.id)
+        assert ("here is public" in page.text) is (audience is GovernanceAudience.EVERYBODY)
+
+
+@pytest.mark.parametrize("audience", [GovernanceAudience.MEMBERS, GovernanceAudience.EVERYBODY])
+def test_staff_read_that_a_public_version_returns_with_the_reports_for_members(
+    browser, make, action, amended, audience
+):
+    action.aim.strategy.audience = audience
+    adopt(browser, make, amended)
+    page = browser.get("governance.take_back_adoption", id=amended.id)
+    assert ("that returns is public" in page.text) is (audience is GovernanceAudience.EVERYBODY)

@@ -139,6 +139,17 @@ def latest_copy(of: StrategyAction) -> StrategyAction:
     return db.session.scalar(copies.limit(1)) or of
 
 
+def is_reported_in_public(action: StrategyAction) -> bool:
+    """Tell whether strangers can read an action, or its copy in force: they share reports."""
+    history_id = func.coalesce(StrategyAction.first_id, StrategyAction.id)
+    public = StrategyAction.visible_to(None).where(
+        history_id == action.history_id,
+        (StrategyAction.id == action.id)
+        | StrategyAction.aim.has(StrategyAim.strategy.has(state=StrategyState.ADOPTED)),
+    )
+    return bool(db.session.scalar(select(public.exists())))
+
+
 def review(id: UUID, *, actor: Actor) -> StrategyReview:
     """Find the review of a year."""
     query = StrategyReview.visible_to(actor).where(StrategyReview.id == id)

@@ -122,7 +122,10 @@ def update_strategy_action(action: StrategyAction, form: UpdateForm) -> Response
     if not form.accepted:
         readings.require_updater(action, actor=current_actor())
         latest = queries.latest_reading(action, actor=current_actor())
-        return form.page("governance/strategy/update.html", action=action, latest=latest)
+        is_public = queries.is_reported_in_public(action)
+        return form.page(
+            "governance/strategy/update.html", action=action, latest=latest, is_public=is_public
+        )
     value = form.value.data if form.measured else None
     reading = {"read_on": form.read_on.data, "note": form.note.data or "", "key": form.key.data}
     readings.update_action(action, value, **reading, actor=current_actor(), now=request_time())
