@@ -289,10 +289,12 @@ class FiguresForm(Form):
 def first_value(sheet: FigureSheet, entry: SheetEntry, *, repeat: bool) -> int | None:
     """Return what stands in a field at first.
 
-    What was looked up for a silent company gives way to its own figure as before.
+    What was looked up or emptied for a silent company gives way to its own figure as before.
     """
     current, is_silent = entry.current, sheet.request.answered_at is None
-    is_unanswered = current is None or (is_silent and current.source is FigureSource.REGISTER)
+    is_unanswered = current is None or (
+        is_silent and (current.hundredths is None or current.source is FigureSource.REGISTER)
+    )
     if repeat and is_unanswered and entry.same is not None:
         return entry.same
     if current is not None:

@@ -146,6 +146,22 @@ def test_the_same_as_before_is_its_own_figure_also_for_a_company_that_was_looked
     assert page.select_one("#figure_employees")["value"] == "12"
 
 
+def test_the_same_as_before_is_its_own_figure_also_after_staff_took_theirs_back(
+    browser, session, team, later, link, run_jobs
+):
+    browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
+    later(2026, 8, 31)
+    run_jobs()
+    end = session.scalars(select(FigureRequest).filter_by(moment="end")).one()
+    browser.sign_in(team)
+    wrong = {"figure_employees": "30", "source_note": "By telephone"}
+    browser.fill("programmes.enter_figures", wrong, id=end.id)
+    browser.press("programmes.figure_request", "Ask again", id=end.id)
+    browser.sign_out()
+    page = browser.get("figures.answer", token=newest_link(session), same=1)
+    assert page.select_one("#figure_employees")["value"] == "3"
+
+
 @pytest.mark.both_databases
 def test_a_silent_company_is_followed_in_registers_but_nobody_who_trades_alone(
     session, make, later, company, figure_request, run_jobs, cohort
