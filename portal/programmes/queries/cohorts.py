@@ -41,7 +41,7 @@ from portal.platform.organisations import (
 )
 from portal.platform.paging import Order, PageOfRows, page
 from portal.programmes.audit_actions import CohortAction
-from portal.programmes.queries.offers import select_offered_companies
+from portal.programmes.queries.offers import latest_agreement, select_offered_companies
 from portal.programmes.rules.cohorts import IN_A_PLACE, LEFT, PRESENT, is_for_the_record
 
 
@@ -334,8 +334,8 @@ def waits_for_agreement(participation: Participation) -> bool:
     """Tell whether a company that was taken in is to sign an agreement that is not written yet."""
     if participation.agreement_id or participation.application_id:
         return False
-    is_new = participation.state is ParticipationState.ONBOARDING
-    return is_new and participation in nothing_to_sign(participation.cohort)
+    cohort, is_new = participation.cohort, participation.state is ParticipationState.ONBOARDING
+    return is_new and participation in nothing_to_sign(cohort) and not latest_agreement(cohort.id)
 
 
 def cohorts_attended(organisation_id: UUID) -> Sequence[Cohort]:

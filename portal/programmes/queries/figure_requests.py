@@ -409,11 +409,15 @@ def find_due(
 
 
 def is_past(*of_later: ColumnElement[bool]) -> ColumnElement[bool]:
-    """Return the condition that a later request follows one that is not of the start."""
+    """Return the condition that a later request follows one that is not of the start.
+
+    The end of a company that was entered late outlasts the year that is asked about with it.
+    """
     again = exists().where(
         (LaterRequest.participation_id == FigureRequest.participation_id)
         | (LaterRequest.application_id == FigureRequest.application_id),
         LaterRequest.as_of > FigureRequest.as_of,
+        (FigureRequest.moment != FigureMoment.END) | (LaterRequest.as_of > FigureRequest.due_on),
         ~is_withdrawn(LaterRequest),
         *of_later,
     )

@@ -7,6 +7,7 @@ from sqlalchemy import select
 
 from portal.models import Agreement, FigureMoment, FigureRequest, Participation
 from portal.programmes import jobs
+from tests.feature.programmes.figures.request_steps import newest_link
 from tests.feature.programmes.report_data import made
 
 NOW = datetime(2026, 7, 20, 9, tzinfo=UTC)
@@ -40,6 +41,13 @@ def test_nobody_has_to_sign_for_a_cohort_that_was_over(browser, move_in):
     browser.fill("programmes.write_agreement", TEXT, id=place.cohort_id)
     browser.send("programmes.move_participation", id=place.id, move="begin")
     assert (place.state, place.agreement) == ("active", None)
+
+
+def test_an_agreement_that_is_written_is_not_asked_for_when_the_cohort_goes_on(browser, move_in):
+    place = move_in(*OVER)
+    browser.fill("programmes.write_agreement", TEXT, id=place.cohort_id)
+    browser.fill("programmes.edit_cohort", {"ends_on": "2026-12-15"}, id=place.cohort_id)
+    assert "Write the agreement" not in browser.get("programmes.participation", id=place.id).text
 
 
 def test_who_signed_on_paper_is_spared_by_what_the_warning_says(browser, make, company, move_in):
@@ -90,3 +98,26 @@ def test_a_company_of_a_past_cohort_is_asked_about_its_start_and_its_end(
     assert session.execute(asked).all() == [
         (FigureMoment.START, OVER[0]), (FigureMoment.END, OVER[1]),
     ]  # fmt: skip
+
+
+@pytest.mark.both_databases
+def test_the_year_after_does_not_replace_an_end_that_is_asked_with_it(
+    app, browser, session, make, move_in, at
+):
+    place = move_in(date(2025, 1, 13), date(2025, 6, 20))
+    make.PlannedFigure(programme=place.cohort.programme, figure=make.Figure(key="employees"))
+    for move in ("begin", "graduate"):
+        browser.send("programmes.move_participation", id=place.id, move=move)
+    browser.sign_out()
+    links = []
+    for hour in (10, 11, 12):
+        session.commit()
+        at(NOW.replace(hour=hour))
+        with app.app_context():
+            jobs.ask_for_figures()
+        links.append(newest_link(session))
+    _start, end, year_after = links
+    browser.fill("figures.answer", {"figure_employees": "9"}, token=year_after)
+    browser.fill("figures.answer", {"figure_employees": "7"}, token=end)
+    answered = select(FigureRequest.moment).where(FigureRequest.answered_at.is_not(None))
+    assert set(session.scalars(answered)) == {FigureMoment.END, FigureMoment.AFTERWARDS}
