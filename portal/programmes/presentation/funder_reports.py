@@ -177,6 +177,8 @@ NOTED_GAPS = {
                    " achieved."),
     "entered_late": N_("A cohort was entered in the portal after it had begun. Its applications,"
                        " hours and milestones from before that may be missing."),
+    "uncompleted": N_("A cohort is over and not completed yet. Its companies are not counted among"
+                      " those that had their last day."),
 }  # fmt: skip
 
 

@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import exists, func, select, union_all
 from sqlalchemy.orm import joinedload, load_only
 
-from portal.aid.queries.ledger import join_organisation
+from portal.aid.queries.ledger import join_organisation, links_and_merges
 from portal.core.errors import present
 from portal.extensions import db
 from portal.models import (
@@ -31,6 +31,7 @@ from portal.programmes.rules.funder_reports import (
     ReportSection,
     Shares,
     disclosed_keys,
+    follow_merges,
     is_start_disclosed,
 )
 
@@ -112,6 +113,7 @@ def disclosed_before(report: FunderReport) -> Mapping[str, Sequence[Shares]]:
         statement = statement.where(FunderReport.handed_over_at < report.handed_over_at)
     disclosed: dict[str, list[Shares]] = defaultdict(list)
     for content in db.session.scalars(statement.order_by(FunderReport.handed_over_at)):
+        follow_merges(disclosed, content.get("merged", {}))
         for section in map(ReportSection.of, content["sections"]):
             keys = disclosed_keys(section.numbers, disclosed)
             for number in section.numbers:
@@ -120,7 +122,14 @@ def disclosed_before(report: FunderReport) -> Mapping[str, Sequence[Shares]]:
                     disclosed[number.closed_key].append(dict.fromkeys(number.closed))
                     if number.before is not None and is_start_disclosed(number, disclosed):
                         disclosed[number.start.key].append(number.start.who)
+    follow_merges(disclosed, report.content.get("merged", {}))
     return disclosed
+
+
+def merged_companies() -> Mapping[str, str]:
+    """Return the id of the company that was kept, by that of each one that was merged into it."""
+    _links, merged = links_and_merges()
+    return {str(part): str(kept) for part, kept in merged.items()}
 
 
 def closed_records(*, actor: Actor) -> Collection[str]:

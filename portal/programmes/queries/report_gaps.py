@@ -29,3 +29,13 @@ def has_unrecorded_days(programme: Programme, period: Period) -> bool:
         entered_on > period.from_on,
     )
     return db.session.scalar(statement.limit(1)) is not None
+
+
+def has_uncompleted_cohort(programme: Programme, period: Period) -> bool:
+    """Tell whether a cohort was over in a time, and some of its companies have no last day yet."""
+    statement = select(Cohort.id).where(
+        Cohort.id.in_({row.cohort_id for row in places(programme, period) if not row.left_on}),
+        Cohort.ends_on <= period.to_on,
+        Cohort.ends_on < period.today,
+    )
+    return db.session.scalar(statement.limit(1)) is not None

@@ -1,7 +1,7 @@
 """Disclosure control for funder reports: names and aid by company, otherwise only totals."""
 
 import json
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from itertools import combinations, zip_longest
@@ -152,6 +152,25 @@ def add_shares(one: Shares, other: Shares) -> Shares:
         id: sum(shares) if all(isinstance(each, int) for each in shares) else None
         for id, shares in both.items()
     }
+
+
+def follow_merges(disclosed: Mapping[str, list[Shares]], merged: Mapping[str, str]) -> None:
+    """File what was disclosed under the companies that were kept, or each would count as two."""
+    for totals in disclosed.values():
+        for place, shares in enumerate(totals):
+            parts = defaultdict(list)
+            for id, share in shares.items():
+                parts[merged.get(id, id)].append(share)
+            totals[place] = {id: joint_share(each) for id, each in parts.items()}
+
+
+def joint_share(shares: Sequence[Any]) -> object:
+    """Return what companies brought to one number together; a figure has a start and a present."""
+    if None in shares:
+        return None
+    if isinstance(shares[0], list):
+        return [sum(each or 0 for each in values) for values in zip(*shares, strict=True)]
+    return sum(shares)
 
 
 def differing_companies(one: Shares, other: Shares) -> Collection[str]:

@@ -25,7 +25,11 @@ from portal.programmes import policy
 from portal.programmes.audit_actions import ProgrammeAction
 from portal.programmes.queries import funder_reports as queries
 from portal.programmes.queries.report_figures import figures
-from portal.programmes.queries.report_gaps import count_places_without_aid, has_unrecorded_days
+from portal.programmes.queries.report_gaps import (
+    count_places_without_aid,
+    has_uncompleted_cohort,
+    has_unrecorded_days,
+)
 from portal.programmes.queries.report_sections import SECTIONS, Period, in_both_languages
 from portal.programmes.rules.funder_reports import (
     ReportSection,
@@ -109,6 +113,8 @@ def finish(report_id: UUID, *, now: datetime) -> None:
         "unjudged": has_unjudged_milestones(report),
         "without_aid": count_places_without_aid(report.programme, period),
         "entered_late": has_unrecorded_days(report.programme, period),
+        "uncompleted": has_uncompleted_cohort(report.programme, period),
+        "merged": queries.merged_companies(),
     }  # fmt: skip
     report.progress = STEPS
     REPORT.make("finish", report, actor=PORTAL, now=now)

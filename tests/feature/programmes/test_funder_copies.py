@@ -167,7 +167,8 @@ def test_the_workbook_is_read_back_whole(app, browser, session, make, programme,
     browser.fill("programmes.funder_report", {"comment": "Good.", "is_final": "y"}, id=report.id)
     book = workbook_of(browser, report)
     assert [*book] == ["Numbers", "Companies", "Aid to companies", "Money spent", "Code book"]
-    head, sender, name, first, last, as_of, comment, *told, made_on, method, gap = book["Numbers"]
+    *numbers, made_on, method, uncompleted, gap = book["Numbers"]
+    head, sender, name, first, last, as_of, comment, *told = numbers
     assert [head, sender, name, first, last, as_of[:3], comment] == [
         ["Section", "What", "At the start", "Value", "Unit", "Covers"],
         ["Report", "Sender", None, session.scalar(select(Cluster.name))],
@@ -179,6 +180,7 @@ def test_the_workbook_is_read_back_whole(app, browser, session, make, programme,
     assert told == [[section, *row] for section, rows in TOLD.items() for row in rows]
     assert made_on[1].endswith(f"of the portal on {as_of[3].day}\xa0{as_of[3]:%B %Y}.")
     assert method[1].endswith("Totals are told for three companies or more.")
+    assert uncompleted[1].startswith("A cohort is over and not completed yet.")
     assert gap == [
         "Method and gaps",
         "Some hours with mentors are confirmed by one side only, or were settled by staff.",

@@ -8,6 +8,7 @@ from openpyxl import load_workbook
 from sqlalchemy import insert, select
 
 from portal.models import BudgetLine, requested_figure
+from tests.feature.governance.merges import merge_organisations
 from tests.feature.programmes.report_data import at, made, make_year
 from tests.feature.programmes.test_funder_copies import workbook_of
 
@@ -67,6 +68,24 @@ def test_the_start_of_a_newcomer_is_not_the_difference_of_two_reports(
     page = browser.get("programmes.funder_report", id=year.id).text
     assert "46 → 56" in page
     assert "leaves the start out" in page
+
+
+@pytest.mark.parametrize("into", ["another", "one_of_them"])
+def test_a_merge_between_two_reports_does_not_give_a_newcomer_away(
+    app, browser, session, make, programme, places, figure, report_jobs, into
+):
+    for place in places[:3]:
+        for month, jobs in ((2, 2), (5, 3), (11, 5)):
+            report_jobs(place, month, jobs)
+    report_jobs(places[3], 7, 40)
+    report_jobs(places[3], 11, 41)
+    spring = made(app, browser, session, programme, to_on="2025-06-30")
+    browser.fill("programmes.funder_report", {"comment": "", "is_final": "y"}, id=spring.id)
+    kept = make.Organisation() if into == "another" else places[1].organisation
+    merge_organisations(app, session, make, kept, places[0].organisation)
+    year = made(app, browser, session, programme)
+    assert in_workbook(browser, spring, figure) == (6, 9)
+    assert str(in_workbook(browser, year, figure)[0]).startswith("Not told")
 
 
 def test_the_start_is_told_again_of_the_same_companies(

@@ -121,3 +121,20 @@ def test_the_year_after_does_not_replace_an_end_that_is_asked_with_it(
     browser.fill("figures.answer", {"figure_employees": "7"}, token=end)
     answered = select(FigureRequest.moment).where(FigureRequest.answered_at.is_not(None))
     assert set(session.scalars(answered)) == {FigureMoment.END, FigureMoment.AFTERWARDS}
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(
+    ("moves", "to_on", "lacks"),
+    [(["begin"], "2026-03-31", True), (["begin"], "2026-03-30", False),
+     (["begin", "graduate"], "2026-03-31", False)],
+)  # fmt: skip
+def test_the_funder_is_told_of_a_cohort_that_is_over_and_not_completed(
+    app, browser, session, move_in, moves, to_on, lacks
+):
+    place = move_in(*OVER)
+    for move in moves:
+        browser.send("programmes.move_participation", id=place.id, move=move)
+    report = made(app, browser, session, place.cohort.programme, from_on="2026-01-01", to_on=to_on)
+    page = browser.get("programmes.funder_report", id=report.id)
+    assert ("is over and not completed yet" in page.text) is lacks
