@@ -143,7 +143,7 @@ def unregistered_links() -> Sequence[ControlLink]:
     """
     all_links = db.session.scalars(select(CompanyGroupLink)).all()
     owned = [link for link in all_links if is_control(link.kind, link.basis)]
-    ever, once = group_numbers(all_links), group_numbers(owned)
+    ever, once = with_successors(group_numbers(all_links)), with_successors(group_numbers(owned))
     now = group_numbers(link for link in owned if link.ended_on is None)
     from_register = proposed_by_portal()
     going = select(ControlLink).where(
@@ -170,6 +170,16 @@ def proposed_by_portal() -> Collection[UUID]:
 def group_numbers(links: Iterable[CompanyGroupLink]) -> Sequence[set[str]]:
     """Return the numbers of companies by the group that links of the register put them in."""
     return connected_groups([(link.parent, link.child) for link in links])
+
+
+def with_successors(groups: Sequence[set[str]]) -> Sequence[set[str]]:
+    """Add to groups the companies that one of theirs was merged into: these took over its links."""
+    kept = aliased(Organisation)
+    query = select(Organisation.number, kept.number).join(
+        kept, kept.id == Organisation.merged_into_id
+    )
+    merges = db.session.execute(query).all()
+    return [group | {new for old, new in merges if new and old in group} for group in groups]
 
 
 def is_within(groups: Iterable[set[str]], link: ControlLink) -> bool:

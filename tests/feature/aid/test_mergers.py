@@ -3,8 +3,10 @@
 import pytest
 from sqlalchemy import select
 
+from portal.aid import jobs
 from portal.members.merges.preview import sentences
-from portal.models import AidHistory, MergeRecord
+from portal.models import AidHistory, CompanyGroupLink, MergeRecord
+from tests.factories.base import days
 from tests.feature.governance.merges import merge_organisations
 
 
@@ -26,3 +28,26 @@ def test_earlier_aid_stays_confirmed_only_where_that_of_a_bought_company_is_know
     assert (kept.id in session.scalars(select(AidHistory.organisation_id))) is stays_confirmed
     preview = sentences(session.scalars(select(MergeRecord)).one().counted["clashes"])
     assert any("granted nothing" in each.text for each in preview) is not stays_confirmed
+
+
+@pytest.mark.both_databases
+def test_staff_are_asked_whether_a_buyer_counts_together_with_the_seller(
+    app, browser, session, make
+):
+    seller, sold, buyer = (
+        make.Organisation(number_kind="norwegian", number=number)
+        for number in ("310000014", "310000022", "310000030")
+    )
+    make.ControlLink(parent=seller, child=sold, state="confirmed", judged_at=days(-90))
+    session.add(
+        CompanyGroupLink(
+            organisation_id=seller.id, parent=seller.number, child=sold.number, kind="KDAT",
+            parent_name="Seller", child_name="Sold", basis="100 %", asked_at=days(0),
+            ended_on=days(-1).date(),
+        )
+    )  # fmt: skip
+    merge_organisations(app, session, make, buyer, sold)
+    with app.app_context():
+        jobs.propose_links()
+    browser.sign_in(make.staff("programmes"))
+    assert "does not tell of it any more" in browser.get("aid.index").text
