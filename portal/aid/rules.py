@@ -6,7 +6,7 @@ first day of the years counts too, which is the careful reading of the regulatio
 
 from calendar import isleap
 from collections.abc import Callable, Collection, Iterable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from uuid import UUID
 
@@ -49,6 +49,11 @@ class AidRoom:
         return self.held + sum(
             cents for whose, cents in self.held_by_others.items() if whose in together
         )
+
+    def beside_offers(self, to: Collection[UUID], cents: int) -> "AidRoom":
+        """Return the room once so much more is offered to each of some others."""
+        more = {whose: self.held_by_others.get(whose, 0) + cents for whose in to}
+        return replace(self, held_by_others={**self.held_by_others, **more})
 
     def used_on(self, day: date) -> int:
         """Return what was granted in the years that end on a day."""

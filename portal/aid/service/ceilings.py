@@ -76,6 +76,28 @@ def excesses(
     ]
 
 
+def excesses_in_turn(
+    organisations: Sequence[Organisation],
+    values: Mapping[AidScheme, AidValue],
+    rooms: Mapping[UUID, Sequence[AidRoom]],
+    *,
+    on: date,
+) -> Sequence[tuple[Organisation, Sentence]]:
+    """Say the same of offers to several: each that fits holds room of those linked to it."""
+    offered: set[UUID] = set()
+    refused: list[tuple[Organisation, Sentence]] = []
+    for organisation in organisations:
+        left = [
+            room.beside_offers(offered.intersection(room.undertaking(on)), value.cents)
+            for room, value in zip(rooms[organisation.id], values.values(), strict=True)
+        ]
+        if reasons := excesses(organisation, values, left, on=on):
+            refused += [(organisation, reason) for reason in reasons]
+        else:
+            offered.add(organisation.id)
+    return refused
+
+
 def why_too_much(
     organisation: Organisation, scheme: AidScheme, value: AidValue, *, room: AidRoom, on: date
 ) -> Sentence | None:

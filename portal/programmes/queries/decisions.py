@@ -1,10 +1,10 @@
 """What staff look up to decide on applications."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from uuid import UUID
 
-from sqlalchemy import Select, and_, func, select
+from sqlalchemy import ScalarSelect, Select, and_, func, select
 from sqlalchemy.orm import joinedload, raiseload
 from sqlalchemy.orm.interfaces import ORMOption
 
@@ -23,6 +23,7 @@ from portal.models import (
     Outcome,
     Participation,
     Person,
+    StageResult,
 )
 from portal.platform.versions import short_hash
 from portal.programmes.queries.offers import select_offered_companies
@@ -127,14 +128,21 @@ class ApprovedDecisions:
     offered: Sequence[ApplicationDecision] = ()
     #: Those about an application that does not meet all terms of the call.
     ineligible: Sequence[ApplicationDecision] = ()
+    #: How the applications stand in the stage that they have reached, by the id of the decision.
+    scores: Mapping[UUID, float] = field(default_factory=dict)
+
+    @property
+    def in_order(self) -> Sequence[ApplicationDecision]:
+        """First those without a place on the waiting list, by score, then the others by place."""
+        return sorted(
+            self.decisions, key=lambda each: (each.waiting_rank or 0, -self.scores.get(each.id, -1))
+        )
 
     @property
     def offered_to(self) -> Sequence[Organisation]:
-        """The organisations that are offered a place."""
+        """The organisations that are offered a place, in the order of publishing."""
         return [
-            each.application.organisation
-            for each in self.decisions
-            if each.outcome is Outcome.OFFER
+            each.application.organisation for each in self.in_order if each.outcome is Outcome.OFFER
         ]
 
     @property
@@ -163,13 +171,30 @@ def approved_decisions(id: UUID, *, actor: Actor) -> ApprovedDecisions:
     unmet = select(EligibilityCheck.application_id).where(
         EligibilityCheck.application_id == ApplicationDecision.application_id, ~EligibilityCheck.met
     )
-    rows = db.session.execute(decisions.add_columns(is_placed, is_offered, unmet.exists())).all()
+    with_marks = decisions.add_columns(
+        is_placed.label("placed"), is_offered.label("offered"), unmet.exists().label("fails"),
+        score_of_decision().label("score"),
+    )  # fmt: skip
+    rows = db.session.execute(with_marks).all()
     return ApprovedDecisions(
         call,
-        [decision for decision, _placed, _offered, _fails in rows],
-        placed=[decision for decision, placed, _offered, _fails in rows if placed],
-        offered=[decision for decision, _placed, offered, _fails in rows if offered],
-        ineligible=[decision for decision, _placed, _offered, fails in rows if fails],
+        [row[0] for row in rows],
+        placed=[row[0] for row in rows if row.placed],
+        offered=[row[0] for row in rows if row.offered],
+        ineligible=[row[0] for row in rows if row.fails],
+        scores={row[0].id: row.score for row in rows if row.score is not None},
+    )
+
+
+def score_of_decision() -> ScalarSelect[float | None]:
+    """Select how the application of a decision stands in the stage that it has reached."""
+    return (
+        select(StageResult.score)
+        .join(StageResult.application)
+        .where(Application.id == ApplicationDecision.application_id)
+        .where(StageResult.stage_id == Application.stage_id)
+        .correlate(ApplicationDecision)
+        .scalar_subquery()
     )
 
 

@@ -31,7 +31,6 @@ from portal.programmes.queries import decisions as queries
 from portal.programmes.queries.applications import applicants_to_notify, live_application
 from portal.programmes.queries.cohorts import earlier_place, lock_cohort
 from portal.programmes.queries.decisions import Checklist, ChecklistItem
-from portal.programmes.queries.many_decisions import scores_of
 from portal.programmes.queries.organisations import lock_organisation
 from portal.programmes.queries.stages import stages
 from portal.programmes.rules import answers as answer_rules
@@ -297,21 +296,13 @@ def publish_all(
     cohort = lock_cohort(approved.call.cohort_id)
     if reason := rules.too_few_places(approved.offers, cohort.capacity - cohort.held):
         raise Refused(reason)
-    published, in_order = 0, in_waiting_order(approved.decisions)
+    published, in_order = 0, approved.in_order
     separate_ties(in_order)
     for decision in in_order:
         if not waits_for_aid(decision, now=now):
             apply_decision(decision, actor=actor, now=now)
             published += 1
     return published
-
-
-def in_waiting_order(decisions: Sequence[ApplicationDecision]) -> Sequence[ApplicationDecision]:
-    """Put those without a place on the waiting list first, by score, and the others by place."""
-    scores = scores_of(decisions)
-    return sorted(
-        decisions, key=lambda each: (each.waiting_rank or 0, -scores.get(each.application_id, -1))
-    )
 
 
 def separate_ties(in_order: Sequence[ApplicationDecision]) -> None:

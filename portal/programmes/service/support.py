@@ -165,11 +165,7 @@ def unfit_offers(
         values = convert_to_euro(worth, now=now)
     except Refused as refusal:
         return UnfitOffers(no_rate=refusal.reason, unknown=unknown, waiting=set(rooms))
-    without_room = [
-        (company, reason)
-        for company in companies
-        for reason in ceilings.excesses(company, values, rooms[company.id], on=on)
-    ]
+    without_room = ceilings.excesses_in_turn(companies, values, rooms, on=on)
     unknown_ids = {each.id for each in unknown}
     waiting = {id for id, group in together.items() if group & unknown_ids}
     waiting.update(company.id for company, _reason in without_room)

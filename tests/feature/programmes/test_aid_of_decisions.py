@@ -64,6 +64,21 @@ def test_an_offer_waits_when_its_last_legal_basis_has_no_room(browser, session, 
     assert session.scalars(select(Offer.application_id)).all() == [other.id]
 
 
+def test_staff_read_which_of_two_linked_companies_waits_when_only_one_fits(
+    browser, session, make, approved
+):
+    one, other = (each.organisation for each in approved)
+    make.ControlLink(parent=one, child=other, state="confirmed", judged_at=clock.now())
+    scheme = session.scalars(select(AidScheme).filter_by(key="small")).one()
+    make.AidEntry(organisation=one, scheme=scheme, cents=scheme.ceiling - 150_00)
+    page = browser.get("programmes.publish_decisions", id=approved[0].call_id)
+    assert "Publish 1 decision" in page.text
+    browser.fill("programmes.publish_decisions", id=approved[0].call_id)
+    waits = next(each.organisation for each in approved if not each.open_offer)
+    assert f"{waits.display_name} has room for" in page.select_one("main .banner").text
+    assert len(session.scalars(select(Offer)).all()) == 1
+
+
 def test_an_agreement_is_read_with_few_statements_on_any_number_of_legal_bases(
     browser, make, agreement
 ):
