@@ -16,6 +16,7 @@ from portal.models import (
     Figure,
     FigureMoment,
     FigureRequest,
+    FigureSource,
     FigureTotal,
     FigureValue,
     Participation,
@@ -185,11 +186,15 @@ def last_before(
 
 
 def reported_values(request: FigureRequest) -> Sequence[ReportedValue]:
-    """Return what a company told until about the day of a request, in order of time."""
+    """Return what a company told until about the day of a request, in order of time.
+
+    What was looked up while it was silent is not valid as its own word.
+    """
+    is_own = (FigureValue.source != FigureSource.REGISTER) | FigureRequest.answered_at.is_not(None)
     rows = (
         select(
             FigureValue.figure_id, FigureValue.hundredths,
-            valid_or_null(FigureRequest).is_not(None).label("is_valid"),
+            (valid_or_null(FigureRequest).is_not(None) & is_own).label("is_valid"),
             FigureRequest.id, FigureRequest.as_of,
             FigureRequest.moment, FigureRequest.participation_id, FigureRequest.application_id,
             Cohort.name_en, Cohort.name_nb, first_day_in_cohort().label("first_on"),
@@ -210,10 +215,11 @@ def reported_values(request: FigureRequest) -> Sequence[ReportedValue]:
 
 
 def next_amount(request: FigureRequest, figure_id: UUID) -> ResultRow | None:
-    """Return `as_of` and `hundredths` of the next answer for a figure after a request."""
+    """Return `as_of`, `hundredths` and `told_at` of a figure's next answer after a request."""
     hundredths = current_value(FigureValue.hundredths, FigureRequest)
+    told_at = current_value(FigureValue.created_at, FigureRequest)
     later = (
-        select(FigureRequest.as_of, hundredths.label("hundredths"))
+        select(FigureRequest.as_of, hundredths.label("hundredths"), told_at.label("told_at"))
         .join(Figure, Figure.id == figure_id)
         .where(is_of(request.participation or present(request.application)))
         .where(FigureRequest.as_of > request.as_of, hundredths.is_not(None))

@@ -234,6 +234,7 @@ def all_requests(scope: Scope, *, actor: Actor) -> Sequence[ResultRow]:
         FigureRequest.id, FigureRequest.state, FigureRequest.fate, FigureRequest.application_id,
         FigureRequest.moment, FigureRequest.months, FigureRequest.as_of,
         name.label("display_name"), number.label("number"),
+        (is_of_participant(scope) | FigureRequest.application_id.is_not(None)).label("is_counted"),
     )  # fmt: skip
     rows = db.session.execute(statement.where(is_in_scope(scope)).limit(MOST + 1)).all()
     if len(rows) > MOST:

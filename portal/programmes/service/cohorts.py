@@ -45,7 +45,7 @@ from portal.programmes.queries.start_requirements import start_items
 from portal.programmes.rules import cohorts as rules
 from portal.programmes.service import mentorings, milestones, support
 from portal.programmes.service.cohort_sessions import calendars_follow
-from portal.programmes.service.figure_requests import count_as_end
+from portal.programmes.service.figure_requests import count_as_end, withdraw_after
 from portal.programmes.service.mentor_sessions import booked_times_follow
 from portal.programmes.service.start_requirements import require_start
 from portal.programmes.workflow import APPLICATION, PARTICIPATION
@@ -356,7 +356,10 @@ def return_to_waiting_list(
     """End the part of a company that was taken in by mistake. It waits again, where it waited."""
     lock_organisation(participation.organisation_id)
     waited = queries.lock_applications_that_waited(participation)
+    has_begun = participation.state is not ParticipationState.ONBOARDING
     end_participation(participation, "terminate", reason=reason, actor=actor, now=now)
+    if not has_begun:
+        withdraw_after(date.min, participation, actor=actor, now=now)
     came_by = participation.application
     if came_by is None or came_by not in waited:
         raise Refused(NO_PLACE_KEPT)

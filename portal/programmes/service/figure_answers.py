@@ -134,13 +134,18 @@ def require_not_covered(request: FigureRequest, submission: SubmittedAnswer) -> 
     """Refuse a late amount for months that were skipped: the next answer covers them."""
     if request.moment is FigureMoment.START:
         return
-    skipped = {figure.id for figure in request.figures if figure.total is FigureTotal.SUM}
-    skipped -= {value.figure_id for value in request.values}
+    adding_up = {figure.id for figure in request.figures if figure.total is FigureTotal.SUM}
     for each in submission.figures:
-        if each.hundredths and each.figure_id in skipped:
+        if each.hundredths and each.figure_id in adding_up:
             later = next_amount(request, each.figure_id)
-            if later and later.hundredths:
+            if later and later.hundredths and was_blank(request, each.figure_id, at=later.told_at):
                 raise Mistake(f"figure_{each.key}", Sentence(COVERED, {"day": later.as_of}))
+
+
+def was_blank(request: FigureRequest, figure_id: UUID, *, at: datetime) -> bool:
+    """Tell whether a request had no value of a figure at a moment."""
+    value = last_values(each for each in request.values if each.created_at <= at).get(figure_id)
+    return value is None or value.hundredths is None
 
 
 def lock_consent(request: FigureRequest) -> None:

@@ -382,7 +382,7 @@ def count_as_during(participation: Participation, *, actor: Actor, now: datetime
         FigureRequest.moment.in_((FigureMoment.END, FigureMoment.AFTERWARDS)),
     )
     for request in db.session.scalars(requests.order_by(FigureRequest.as_of).with_for_update()):
-        if request.state in queries.UNANSWERED:
+        if request.state is FigureRequestState.OPEN:  # one that staff ask about has an answer
             withdraw(request, actor=actor, now=now)
         months = max(months + 1, (request.as_of - first).days // 30)
         request.moment, request.months = FigureMoment.DURING, months

@@ -134,25 +134,25 @@ def file_rows(
             row.display_name, row.number, group_of(row), name_time(row.moment, row.months),
             row.as_of, _(row.state.label), _(row.fate.label) if row.fate else "",
             *(cell_of(value) for value in answers),
-            *remarks(zip(names, figures, answers, strict=True), row.fate),
+            *remarks(zip(names, figures, answers, strict=True), row),
         ]  # fmt: skip
 
 
 def remarks(
-    answers: Iterable[tuple[str, Figure, queries.Value | None]], fate: CompanyFate | None
+    answers: Iterable[tuple[str, Figure, queries.Value | None]], row: ResultRow
 ) -> tuple[str, str]:
     """Name the figures of a row that are from registers, and those that the sums leave out."""
     values = [(name, figure, value) for name, figure, value in answers if value]
     registers = [name for name, _figure, value in values if value.source is FigureSource.REGISTER]
-    void = [name for name, figure, value in values if not counts(value, figure, fate)]
+    void = [name for name, figure, value in values if not counts(value, figure, row)]
     return ", ".join(registers), ", ".join(void)
 
 
-def counts(value: queries.Value, figure: Figure, fate: CompanyFate | None) -> bool:
+def counts(value: queries.Value, figure: Figure, row: ResultRow) -> bool:
     """Tell whether the sums of the pages hold a value as it stands in the file."""
-    if figure.is_share and fate is CompanyFate.CLOSED:
+    if not row.is_counted or (figure.is_share and row.fate is CompanyFate.CLOSED):
         return False
-    return value_of(FigureAnswer(value.valid, fate), figure.total) == value.hundredths
+    return value_of(FigureAnswer(value.valid, row.fate), figure.total) == value.hundredths
 
 
 def figure_heading(figure: Figure, name: str = "") -> str:

@@ -15,6 +15,8 @@ from portal.models import (
 )
 from portal.programmes.queries.figure_requests import link_token
 from tests.feature.programmes.figures.request_steps import newest_link
+from tests.feature.programmes.records import mails
+from tests.support.spreadsheets import read_csv
 
 
 @pytest.fixture
@@ -272,3 +274,41 @@ def test_a_place_that_was_left_on_its_first_day_hides_no_grants(
     browser.fill("programmes.end_participation", {"reason": "No time."}, id=second.id)
     report_figures(place, date(2027, 8, 31), employees=5, grants_raised=700_000)
     assert "NOK 800,000" in portfolio()
+
+
+@pytest.mark.both_databases
+def test_the_file_of_a_programme_marks_the_figures_of_a_place_that_never_began(
+    browser, cohort, place, team, answer_on
+):
+    def not_counted():
+        browser.get("programmes.export_programme_figures", id=cohort.programme_id, kind="csv")
+        return [row["Not counted in the sums"] or "" for row in read_csv(browser.response.data)]
+
+    place.state, cohort.held = ParticipationState.ONBOARDING, 1
+    answer_on((2026, 3, 2), {"figure_employees": "40"})
+    browser.sign_in(team)
+    assert not_counted() == [""]
+    browser.fill("programmes.leave_cohort", {"reason": "No time."}, id=place.id)
+    assert not_counted() == ["Employees"]
+
+
+def test_a_company_that_is_put_back_on_the_waiting_list_is_not_chased_for_figures(
+    browser, session, make, cohort, company, founder, team, later, run_jobs
+):
+    call = make.Call(cohort=cohort, programme=cohort.programme, closed=True)
+    make.Application(
+        call=call, organisation=company, sent=True, state="waitlisted", waiting_rank=1,
+        lead_id=founder.id,
+    )  # fmt: skip
+    browser.sign_in(team)
+    taken_in = {"organisation": company.display_name, "reason": "A place is free."}
+    browser.fill("programmes.admit", taken_in, id=cohort.id)
+    run_jobs()
+    start = session.scalars(select(FigureRequest)).one()
+    mistake = {"reason": "We meant another.", "waits_again": "y"}
+    browser.fill("programmes.end_participation", mistake, id=start.participation_id)
+    before = mails(session)
+    for day in (16, 23, 30):
+        later(2026, 3, day)
+        run_jobs()
+    assert mails(session) == before

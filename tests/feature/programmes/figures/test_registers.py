@@ -146,6 +146,22 @@ def test_the_same_as_before_is_its_own_figure_also_for_a_company_that_was_looked
     assert page.select_one("#figure_employees")["value"] == "12"
 
 
+@pytest.mark.both_databases
+def test_the_same_as_before_is_its_own_figure_also_a_year_after_a_look_up(
+    browser, session, later, company, link, run_jobs
+):
+    browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
+    later(2026, 8, 31)
+    run_jobs()
+    session.add(record(company, datetime(2026, 8, 30, tzinfo=UTC)))
+    for day in ((2026, 9, 29), (2027, 8, 31)):
+        later(*day)
+        run_jobs()
+    assert figure_values(session)[-1][2] == 12_00
+    page = browser.get("figures.answer", token=newest_link(session), same=1)
+    assert page.select_one("#figure_employees")["value"] == "3"
+
+
 def test_the_same_as_before_is_its_own_figure_also_after_staff_took_theirs_back(
     browser, session, team, later, link, run_jobs
 ):

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from portal.models import OutgoingMail, ParticipationState
+from portal.models import FigureRequest, OutgoingMail, ParticipationState
 from tests.feature.programmes.figures.request_steps import newest_link
 from tests.support.browser import data_to_submit
 
@@ -60,3 +60,17 @@ def test_a_reply_keeps_its_question_once_accepted(browser, figure_request, token
     browser.press("programmes.figure_request", "Accept the figures", id=figure_request.id)
     page = browser.get("programmes.figure_request", id=figure_request.id)
     assert [each.text for each in page.select("dd.said")] == ["300, or 3?", "It is 300."]
+
+
+def test_an_end_that_staff_ask_about_keeps_its_figures_when_the_cohort_is_extended(
+    browser, session, cohort, team, link, answer_on
+):
+    answer_on((2026, 8, 31), {"figure_employees": "5", "figure_grants_raised": "500000"})
+    end = session.scalars(select(FigureRequest).filter_by(moment="end")).one()
+    browser.sign_in(team)
+    browser.fill("programmes.ask_back", {"question": "Five with the founders?"}, id=end.id)
+    token = newest_link(session)
+    browser.fill("programmes.edit_cohort", {"ends_on": "2026-12-15"}, id=cohort.id)
+    browser.fill("figures.answer", {"reply": "Yes."}, token=token)
+    assert (end.moment, end.state) == ("during", "answered")
+    assert "500,000" in browser.get("programmes.cohort_figures", id=cohort.id).text

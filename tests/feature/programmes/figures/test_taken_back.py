@@ -3,8 +3,9 @@
 from datetime import date
 
 import pytest
+from sqlalchemy import select
 
-from portal.models import CompanyFate, FigureMoment, FigureRequestState
+from portal.models import CompanyFate, FigureMoment, FigureRequest, FigureRequestState
 from tests.feature.programmes.figures.request_steps import newest_link
 from tests.feature.programmes.records import mails
 
@@ -72,3 +73,33 @@ def test_a_forgotten_tick_counts_when_the_form_is_sent_again(browser, session, l
     browser.fill("figures.hand_over", given | {"replaces": "y"}, token=link)
     browser.get("figures.answer", token=newest_link(session))
     browser.get("figures.answer", token=wrong, expect=404)
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(("end_is_first", "status"), [(True, 302), (False, 422)])
+def test_a_quarter_that_is_asked_again_takes_no_grant_that_the_end_has_counted(
+    browser, session, team, quarterly_grants, later, run_jobs, end_is_first, status
+):
+    def answer_end():
+        browser.fill("figures.answer", grant | {"figure_employees": "3"}, token=of_end)
+
+    grant = {"figure_grants_raised": "100000"}
+    later(2026, 6, 2)
+    run_jobs()
+    quarter = session.scalars(select(FigureRequest).filter_by(months=3)).one()
+    browser.sign_in(team)
+    wrong = {"figure_grants_raised": "7000", "source_note": "By telephone"}
+    browser.fill("programmes.enter_figures", wrong, id=quarter.id)
+    later(2026, 8, 31)
+    run_jobs()
+    of_end = newest_link(session)
+    if end_is_first:  # then it counts since the quarter
+        answer_end()
+    later(2026, 9, 1)
+    browser.sign_in(team)
+    browser.press("programmes.figure_request", "Ask again", id=quarter.id)
+    of_quarter = newest_link(session)
+    if not end_is_first:
+        answer_end()
+    page = browser.fill("figures.answer", grant, token=of_quarter, expect=status)
+    assert ("covers these months too" in page.text) is not end_is_first
