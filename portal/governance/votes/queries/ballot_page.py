@@ -66,7 +66,7 @@ def ballot_page(
     phase, runs = rules.phase(ballot, now=now), policy.runs(actor, ballot)
     rights = electorate.own_rights(ballot, actor=actor)
     rights = sorted(rights, key=lambda right: not policy.votes(actor, right))
-    voted = [right.organisation_id for right in rights if right.voted_at]
+    voted = [right.organisation_id for right in rights if is_own_vote(right, actor=actor)]
     turnout = electorate.turnout(ballot)
     is_counted = rules.is_counted(ballot, now=now)
     certifies = phase is BallotState.CLOSED and policy.certifies(actor, ballot)
@@ -97,3 +97,9 @@ def ballot_page(
         obstacle=rules.cannot_schedule(ballot, now=now) if "schedule" in moves else None,
         waits_for_second=still_counts(first_id, policy.certifies, ballot, now=now),
     )
+
+
+def is_own_vote(right: VotingRight, *, actor: Actor) -> bool:
+    """Tell whether somebody cast a vote, or a colleague did: a deputy from elsewhere is none."""
+    is_inside = actor.belongs_to(right.organisation_id) or right.voted_by_id == actor.id
+    return right.voted_at is not None and is_inside

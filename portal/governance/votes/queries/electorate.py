@@ -47,6 +47,7 @@ class VotingRight:
     deputy_id: UUID | None
     deputy_name: str
     voted_at: datetime | None
+    voted_by_id: UUID | None
     voted_by: str
 
 
@@ -103,6 +104,7 @@ def select_rights(ballot: Ballot, among: SelectBase) -> AnySelect:
             Organisation.slug,
             entitled.c.weight,
             entitled.c.voted_at,
+            entitled.c.voted_by_id,
             Voter.name.label("voted_by"),
             Deputy.id.label("deputy_id"),
             Deputy.name.label("deputy_name"),

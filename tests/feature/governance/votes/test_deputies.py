@@ -185,3 +185,21 @@ def test_namesakes_are_told_apart_for_who_names_the_deputy(browser, make, strime
     assert names == {f"Cai, {cai.email}", f"Cai, {other.email}", "Dag"}
     browser.sign_in(cai)
     browser.get("governance.name_deputy", id=ballot.id, slug="strime", expect=403)
+
+
+@pytest.mark.parametrize("voter", ["member", "deputy"])
+def test_a_deputy_from_elsewhere_reads_only_the_vote_that_they_cast(browser, make, voter):
+    strime = make.voting_member(slug="strime")
+    own, deputy = make.colleague(strime), make.colleague(make.voting_member(), "representative")
+    ballot = make.ballot()
+    make.MembershipTerms(outside_deputies=True)
+    where = {"id": ballot.id, "slug": "strime"}
+    browser.sign_in(own)
+    browser.fill("governance.name_deputy", {"address": deputy.email}, **where)
+    browser.sign_in(own if voter == "member" else deputy)
+    browser.fill("governance.cast_vote", {"chosen": str(ballot.options[1].id)}, **where)
+    for reader, reads in ((own, True), (deputy, voter == "deputy")):
+        browser.sign_in(reader)
+        page = browser.get("governance.ballot", id=ballot.id)
+        assert ("Voted: Against" in page.text) is reads
+        assert ("It has voted itself." in page.text) is not reads
