@@ -1,5 +1,7 @@
 """What a seat, a task or a candidacy lets somebody read ends at what is theirs."""
 
+import pytest
+
 from portal.models import BodyKind, GovernanceAudience
 from tests.factories.base import days
 
@@ -42,3 +44,30 @@ def test_somebody_from_outside_reads_only_the_election_in_which_they_stand(brows
     browser.sign_in(own.person)
     browser.get("governance.ballot", id=own.ballot.id)
     browser.get("governance.ballot", id=other.ballot.id, expect=404)
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(
+    ("reader", "reads"),
+    [("stranger", []), ("account", []), ("member", ["Per Dahl"]),
+     ("of_group", ["Per Dahl", "Takeover"])],
+)  # fmt: skip
+def test_a_public_strategy_names_owners_and_closed_groups_only_to_who_may_know_them(
+    browser, make, reader, reads
+):
+    group = make.Body(name_en="Takeover", audience="body", kind="working_group")
+    action = make.StrategyAction(
+        aim__strategy=make.Strategy(audience="everybody"), body=group, owner__name="Per Dahl"
+    )
+    people = {
+        "account": make.Person(),
+        "member": make.colleague(make.voting_member()),
+        "of_group": make.BodySeat(body=group).person,
+    }
+    if reader in people:
+        browser.sign_in(people[reader])
+    for page in (
+        browser.get("governance.strategy"),
+        browser.get("governance.strategy_action", id=action.id),
+    ):
+        assert [name for name in ("Per Dahl", "Takeover") if name in page.text] == reads

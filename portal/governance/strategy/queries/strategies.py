@@ -150,6 +150,12 @@ def is_reported_in_public(action: StrategyAction) -> bool:
     return bool(db.session.scalar(select(public.exists())))
 
 
+def visible_bodies(actions: Collection[StrategyAction], *, actor: Actor | None) -> Collection[UUID]:
+    """Return those of the bodies that drive some actions that a visitor may know of."""
+    query = Body.visible_to(actor).where(Body.id.in_({each.body_id for each in actions}))
+    return set(db.session.scalars(query.with_only_columns(Body.id)))
+
+
 def review(id: UUID, *, actor: Actor) -> StrategyReview:
     """Find the review of a year."""
     query = StrategyReview.visible_to(actor).where(StrategyReview.id == id)

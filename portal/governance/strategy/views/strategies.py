@@ -5,6 +5,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.governance.blueprint import bp
+from portal.governance.meetings.policy import is_inside
 from portal.governance.strategy import policy, rules
 from portal.governance.strategy.forms.strategies import (
     AdoptFirstForm,
@@ -57,6 +58,8 @@ def show(strategy: Strategy) -> ResponseReturnValue:
         "governance/strategy/strategy.html",
         strategy=strategy,
         readings=queries.latest_readings(actions, strategy, actor=actor),
+        bodies=queries.visible_bodies(actions, actor=actor),
+        is_inside=is_inside(actor),
         reviews=queries.reviews(actor=actor),
         draft=queries.draft_to_read(actor=actor),
         progress=rules.progress,

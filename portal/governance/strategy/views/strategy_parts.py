@@ -5,6 +5,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.governance.blueprint import bp
+from portal.governance.meetings.policy import is_inside
 from portal.governance.strategy import policy, rules
 from portal.governance.strategy.forms.strategies import (
     EditActionForm,
@@ -83,6 +84,8 @@ def strategy_action(action: StrategyAction) -> ResponseReturnValue:
         latest=queries.latest_reading(action, actor=actor),
         readings=queries.readings(action, request.args.get("mark"), actor=actor),
         thoughts=queries.thoughts_in(action, actor=actor),
+        bodies=queries.visible_bodies([action], actor=actor),
+        is_inside=is_inside(actor),
         progress=rules.progress,
         updates=actor is not None and readings.may_update(action, actor=actor),
         removes=actor is not None and policy.removes_readings(actor, action),
