@@ -32,6 +32,8 @@ from portal.models import (
     BodyMeeting,
     BodyMeetingState,
     BodySeat,
+    FollowUp,
+    FollowUpState,
     MeetingAttendance,
     MeetingMinutes,
     MemberAttendance,
@@ -149,9 +151,18 @@ def freeze_item(
         "follow_ups": {
             str(row.id): [str(task.owner_id), task.due_on and task.due_on.isoformat()]
             for row in resolutions
-            if (task := row.follow_up)
+            if (task := row.follow_up or finished_before_correction(row))
         },
     }
+
+
+def finished_before_correction(row: Resolution) -> FollowUp | None:
+    """Return the task that was done when its resolution was corrected: it is not given anew."""
+    earlier = db.session.get(Resolution, row.supersedes_id) if row.supersedes_id else None
+    if earlier is None or (earlier.item_id, earlier.outcome) != (row.item_id, row.outcome):
+        return None
+    task = earlier.follow_up or finished_before_correction(earlier)
+    return task if task and task.state is FollowUpState.DONE else None
 
 
 def forget_answers(meeting: BodyMeeting, there: Sequence[MeetingAttendance]) -> None:

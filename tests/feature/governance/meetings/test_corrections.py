@@ -78,3 +78,22 @@ def test_who_changes_votes_is_warned_until_the_assembly_has_minutes(office, make
     assert warnings() == [True, True]
     office.press("governance.meeting", "Send the minutes", id=meeting.id)
     assert warnings() == [False, False]
+
+
+def test_a_corrected_resolution_keeps_who_saw_to_it_when_that_is_done(
+    browser, session, past_meeting, kari, per
+):
+    item = past_meeting.items[0]
+    browser.sign_in(kari)
+    browser.fill("governance.resolve", {"outcome": "adopted", "owner_id": str(per.id)}, id=item.id)
+    browser.fill("governance.write_minutes", {"minutes_text": "Agreed."}, id=item.id)
+    browser.press("governance.meeting", "Send the minutes", id=past_meeting.id)
+    made = session.scalars(select(Resolution)).one()
+    browser.sign_in(per)
+    browser.fill("governance.finish_follow_up", {"note": "Signed"}, id=made.id)
+    browser.sign_in(kari)
+    browser.press("governance.minutes", "Correct the minutes", id=past_meeting.id)
+    corrected = {"outcome": "adopted", "text": "The board borrows one million."}
+    browser.fill("governance.resolve", corrected, id=item.id, replaces=made.id)
+    browser.press("governance.meeting", "Send the minutes", id=past_meeting.id)
+    assert "Who sees to it: Per Dahl" in browser.get("governance.minutes", id=past_meeting.id).text
