@@ -32,9 +32,11 @@ ENTRY = AdminEntry(
     rank=8,
     may=policy.office,
 )
-#: What an expert's account opens, the first page first.
+#: What an expert's account opens, the first page first. Years later, a member may invite them.
 FOR_EXPERTS = [
-    f"assessments.{page}" for page in ("welcome", "pack", "pack_question", "score", "ask")
+    *(f"assessments.{page}" for page in ("welcome", "pack", "pack_question", "score", "ask")),
+    "members.accept_invitation",
+    "members.decline_invitation",
 ]
 #: What each kind of line says, why, and where it leads.
 LINES = {

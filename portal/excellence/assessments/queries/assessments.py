@@ -28,6 +28,7 @@ from portal.models import (
     StaffRole,
     StoredFile,
 )
+from portal.platform.auth.roles import helps_here, read_roles
 from portal.platform.auth.who import request_time
 from portal.platform.staff import people_who_work_on
 
@@ -235,6 +236,13 @@ def experts(assessment: Assessment) -> Sequence[AssessmentExpert]:
     query = select(AssessmentExpert).where(AssessmentExpert.assessment_id == assessment.id)
     whole = query.options(joinedload(AssessmentExpert.person))
     return db.session.scalars(whole.order_by(AssessmentExpert.id).limit(MOST)).all()
+
+
+def has_role(person: Person, *, now: datetime) -> bool:
+    """Tell whether somebody has a role in the cluster: then no evidence opens for them."""
+    roles = read_roles(person.id, now=now)
+    helps = db.session.scalar(select(helps_here(person.id, now=now)))
+    return bool(roles.standings or roles.staff or roles.seats or helps)
 
 
 def last_position(assessment: Assessment) -> int:

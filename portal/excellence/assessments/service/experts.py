@@ -19,10 +19,8 @@ from portal.models import (
     AssessmentState,
     ExpertQuestion,
     ExpertScore,
-    Person,
 )
 from portal.platform import audit, mail, newcomers
-from portal.platform.auth.roles import helps_here, read_roles
 from portal.platform.locks import lock
 from portal.platform.newcomers import InvitedPerson
 from portal.platform.versions import require_version
@@ -44,7 +42,8 @@ def invite(
     if reason := rules.takes_no_experts(assessment, now=now):
         raise Refused(reason)
     person = newcomers.find_or_make(invited, now=now)
-    require_eligible(person, now=now)
+    if queries.has_role(person, now=now):
+        raise Mistake("email", HAS_ROLE)
     experts = queries.experts(assessment)
     own = next((expert for expert in experts if expert.person_id == person.id), None)
     if own and own.ended_at is None:
@@ -57,14 +56,6 @@ def invite(
     audit.record(AssessmentAction.EXPERT_INVITED, assessment, actor=actor, now=now)
     mail.queue(mails.invitation(expert, newcomers.link_for(person, mails.EVIDENCE, now=now)))
     return expert
-
-
-def require_eligible(person: Person, *, now: datetime) -> None:
-    """Require of an expert that they have no role in the cluster."""
-    roles = read_roles(person.id, now=now)
-    helps = db.session.scalar(select(helps_here(person.id, now=now)))
-    if roles.standings or roles.staff or roles.seats or helps:
-        raise Mistake("email", HAS_ROLE)
 
 
 def end_part(expert: AssessmentExpert, *, actor: Actor, now: datetime) -> None:

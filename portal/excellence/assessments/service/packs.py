@@ -90,7 +90,7 @@ def reopen(assessment: Assessment, *, actor: Actor, now: datetime) -> None:
 def notify_experts(assessment: Assessment, *, now: datetime) -> None:
     """Write to the experts that they can read; who was never here chooses a password first."""
     for expert in queries.experts(assessment):
-        if rules.gets_letters(expert):
+        if rules.gets_letters(expert) and not queries.has_role(expert.person, now=now):
             link = link_for(expert.person, mails.EVIDENCE, now=now)
             mail.queue(mails.evidence_ready(expert, link))
 

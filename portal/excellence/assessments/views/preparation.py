@@ -58,6 +58,7 @@ def assessment(assessment: Assessment) -> ResponseReturnValue:
         overview=overview_of(assessment),
         tasks=[task for task in tasks if task.assessment_id == assessment.id],
         recommended=[task for task in tasks if task.assessment_id != assessment.id],
+        left_documents=queries.documents(assessment) if rules.was_dropped(assessment) else (),
         experts=experts,
         expert_questions=packs.expert_questions(assessment) if experts else (),
         expert_scores=packs.scores_when_given_up(assessment),

@@ -13,8 +13,10 @@ from portal.models import (
     PersonState,
     StaffGrant,
 )
+from portal.platform import tokens
 from tests.architecture.sample_data.assessment import evidence
 from tests.factories.base import days
+from tests.feature.excellence.assessments.test_evidence import work_off
 from tests.support.browser import data_to_submit
 from tests.support.own_data import in_copy
 
@@ -266,3 +268,27 @@ def test_an_answer_that_is_saved_unchanged_after_the_visit_stays_in_the_copy(
         browser.fill("assessments.answer", {"answer": "All of them."}, id=question.id)
     [row] = in_copy(app, expert.person, "expert_questions")
     assert row["answer"] == "All of them."
+
+
+def test_an_expert_who_got_a_role_is_not_promised_the_evidence(app, browser, session, make, ready):
+    ana, ben = (make.AssessmentExpert(assessment=ready).person for _each in range(2))
+    make.InitiativePerson(person=ana)
+    browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
+    page = browser.get("assessments.assessment", id=ready.id)
+    assert f"{ana.name} has a role here now" in page.text
+    assert f"{ben.name} has a role" not in page.text
+    work_off(app)
+    assert [len(letters_to(session, each.email)) for each in (ana, ben)] == [0, 1]
+
+
+def test_who_was_an_expert_can_accept_the_invitation_of_a_member(browser, session, make, expert):
+    expert.assessment.visit_starts_at, expert.assessment.visit_ends_at = days(-702), days(-700)
+    company = make.Organisation()
+    make.Invitation(
+        organisation=company, email=expert.person.email, token_hash=tokens.digest("letter"),
+        invited_by=make.colleague(company, "administrator"),
+    )  # fmt: skip
+    browser.sign_in(expert.person)
+    browser.fill("members.invitation", form="form[action$='/accept']", key="letter")
+    assert session.scalar(select(Affiliation).filter_by(person_id=expert.person_id))
+    browser.get("site.desk")

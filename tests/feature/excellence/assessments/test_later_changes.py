@@ -213,3 +213,10 @@ def test_a_question_leads_to_its_indicator_when_a_newer_set_counts(
     page = browser.get("assessments.question", id=ready.id, position=2)
     [link] = page.select(f"a[href$='/indicators/{indicators[1].id}']")
     assert "Change our aim" in browser.open("GET", link["href"]).main.text
+
+
+def test_the_documents_of_what_was_given_up_before_freezing_still_open(browser, ready):
+    browser.fill("assessments.give_up", {"reason": "A new sheet."}, id=ready.id)
+    page = browser.get("assessments.assessment", id=ready.id)
+    link = page.find("a", string="Vedtekter på norsk")
+    assert browser.client.get(link["href"]).data.startswith(b"%PDF")
