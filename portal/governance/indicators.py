@@ -380,7 +380,7 @@ CALCULATIONS = (
         endpoint="governance.bodies",
         work_out=deciding_bodies,
         by_name=True,
-        numbers=N_("Meetings"),
+        numbers=N_("Meetings and votes"),
     ),
     Calculation(
         key="working_groups",

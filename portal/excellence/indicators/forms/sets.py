@@ -159,7 +159,9 @@ class IndicatorForm(Edited, Form):
         _("This limit is a maximum, not a minimum"),
         description=_(
             "Applies to the official limit, not to our own aim."
-            " Without a number above, the tick is not saved."
+            " Without a number above, the tick is not saved. Where the portal counts the opposite,"
+            " such as who stayed and not who left, turn the limit round: at most 10 of 100 is a"
+            " minimum of 90."
         ),
     )
     aim = HundredthsField(_("Our own aim"))
