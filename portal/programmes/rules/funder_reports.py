@@ -169,7 +169,7 @@ def joint_share(shares: Sequence[Any]) -> object:
     if None in shares:
         return None
     if isinstance(shares[0], list):
-        return [sum(each or 0 for each in values) for values in zip(*shares, strict=True)]
+        return [joint_share(values) for values in zip(*shares, strict=True)]
     return sum(shares)
 
 

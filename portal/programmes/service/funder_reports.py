@@ -169,7 +169,8 @@ def renew_comparison(report: FunderReport, *, now: datetime) -> None:
     last = queries.last_handed_over(report)
     if last and report.content.get("since") != str(last.id):
         comparison = compare_with_last(report, now=now)
-        if comparison["changes"] or comparison["older_aid"]:
+        merged_since = last.content.get("merged", {}).keys() - report.content.get("merged", {})
+        if comparison["changes"] or comparison["older_aid"] or merged_since:
             raise Refused(NOT_COMPARED)
         report.content = report.content | comparison
 

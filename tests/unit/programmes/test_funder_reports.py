@@ -8,6 +8,7 @@ from portal.programmes.rules.funder_reports import (
     changed_lists,
     changed_numbers,
     disclosed_keys,
+    follow_merges,
     is_disclosed,
     is_few_missing,
     is_start_disclosed,
@@ -164,3 +165,16 @@ def test_a_line_whose_company_was_only_renamed_does_not_differ():
     was, now = listed(a=["Ask", 1], b=["Dun", 1]), listed(a=["Alm", 1], b=["Dun", 2], c=["Elm", 1])
     [section] = changed_lists([was], [now])
     assert section.rows == [["last", "Dun", 1], ["now", "Dun", 2], ["now", "Elm", 1]]
+
+
+def test_only_the_shares_of_merged_companies_change_when_merges_are_followed():
+    jobs, grants = {"a": [2, 3], "b": [4, 5], "c": [1, 1]}, {"a": [None, 7], "c": [None, 9]}
+    disclosed = {"jobs": [jobs], "grants": [grants], "hours": [{"a": 2, "b": 3}, {"a": None}]}
+    follow_merges(disclosed, {})
+    assert (disclosed["jobs"], disclosed["grants"]) == ([jobs], [grants])
+    follow_merges(disclosed, {"a": "b"})
+    assert disclosed == {
+        "jobs": [{"b": [6, 8], "c": [1, 1]}],
+        "grants": [{"b": [None, 7], "c": [None, 9]}],
+        "hours": [{"b": 5}, {"b": None}],
+    }
