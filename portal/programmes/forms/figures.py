@@ -291,7 +291,8 @@ def first_value(sheet: FigureSheet, entry: SheetEntry, *, repeat: bool) -> int |
 
     What was looked up or emptied for a silent company gives way to its own figure as before.
     """
-    current, is_silent = entry.current, sheet.request.answered_at is None
+    current = entry.current
+    is_silent = sheet.request.answered_at is None or sheet.request.fate is CompanyFate.UNREACHABLE
     is_unanswered = current is None or (
         is_silent and (current.hundredths is None or current.source is FigureSource.REGISTER)
     )

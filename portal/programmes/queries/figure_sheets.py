@@ -12,6 +12,7 @@ from portal.extensions import db
 from portal.models import (
     Actor,
     Cohort,
+    CompanyFate,
     CompanyRecord,
     Figure,
     FigureMoment,
@@ -190,7 +191,9 @@ def reported_values(request: FigureRequest) -> Sequence[ReportedValue]:
 
     What was looked up while it was silent is not valid as its own word.
     """
-    is_own = (FigureValue.source != FigureSource.REGISTER) | FigureRequest.answered_at.is_not(None)
+    was_reached = FigureRequest.fate.is_distinct_from(CompanyFate.UNREACHABLE)
+    has_answered = FigureRequest.answered_at.is_not(None) & was_reached
+    is_own = (FigureValue.source != FigureSource.REGISTER) | has_answered
     rows = (
         select(
             FigureValue.figure_id, FigureValue.hundredths,

@@ -179,6 +179,33 @@ def test_the_same_as_before_is_its_own_figure_also_after_staff_took_theirs_back(
 
 
 @pytest.mark.both_databases
+@pytest.mark.parametrize("year_after", [False, True])
+def test_the_same_as_before_is_its_own_figure_also_when_it_was_not_reached(
+    browser, session, team, later, company, link, run_jobs, year_after
+):
+    browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
+    later(2026, 8, 31)
+    run_jobs()
+    end = session.scalars(select(FigureRequest).filter_by(moment="end")).one()
+    browser.sign_in(team)
+    silent = {"fate": "unreachable", "source_note": "Rang twice"}
+    browser.fill("programmes.enter_figures", silent, id=end.id)
+    session.add(record(company, datetime(2026, 8, 30, tzinfo=UTC)))
+    later(2026, 9, 29)
+    run_jobs()
+    assert figure_values(session)[-1][2] == 12_00
+    if year_after:
+        later(2027, 8, 31)
+        run_jobs()
+        after = session.scalars(select(FigureRequest).filter_by(moment="afterwards")).one()
+        browser.sign_in(team)
+        browser.press("programmes.figure_request", "Ask again", id=after.id)
+    browser.sign_out()
+    page = browser.get("figures.answer", token=newest_link(session), same=1)
+    assert page.select_one("#figure_employees")["value"] == "3"
+
+
+@pytest.mark.both_databases
 def test_a_silent_company_is_followed_in_registers_but_nobody_who_trades_alone(
     session, make, later, company, figure_request, run_jobs, cohort
 ):
