@@ -70,12 +70,13 @@ FURTHER = Sentence(
 class Outcome(StrEnum):
     """What becomes of two registrations for one event: nobody loses or gains a place by a merge.
 
-    They stay two where invoices need two references, and stay with their organisations where the
-    two together have more people than one may have.
+    They stay two where invoices need two references or one is somebody's own, and stay with their
+    organisations where the two together have more people than one may have.
     """
 
     ONE = "registrations_join"
     BESIDE = "registrations_beside"
+    PERSONAL = "registrations_personal"
     APART = "registrations_stay"
 
 
@@ -354,13 +355,21 @@ def find_outcome(event: Event, survivor: Organisation, duplicate: Organisation) 
     """Say what becomes of what both have at an event."""
     if not fits_maximum(event, survivor, duplicate):
         return Outcome.APART
-    references = select(Registration.purchase_reference).where(
-        Registration.event_id == event.id,
-        Registration.organisation_id.in_((survivor.id, duplicate.id)),
-        Registration.purchase_reference != "",
-    )
-    several = len(set(db.session.scalars(references))) > 1
-    return Outcome.BESIDE if several else Outcome.ONE
+    of_both = Registration.organisation_id.in_((survivor.id, duplicate.id))
+    at_event = select(Registration).where(Registration.event_id == event.id, of_both)
+    rows = db.session.scalars(at_event).all()
+    if len({row.purchase_reference for row in rows} - {""}) > 1:
+        return Outcome.BESIDE
+    by_several = len({row.registered_by_id for row in rows}) > 1
+    return Outcome.PERSONAL if by_several and any(map(is_personal, rows)) else Outcome.ONE
+
+
+def is_personal(registration: Registration) -> bool:
+    """Tell whether a registration has a note, or is a colleague's own: others must not read it."""
+    if registration.note:
+        return True
+    people = {delegate.person_id for delegate in registration.delegates}
+    return not registration.coordinates_still and registration.registered_by_id in people
 
 
 def fits_maximum(event: Event, survivor: Organisation, duplicate: Organisation) -> bool:

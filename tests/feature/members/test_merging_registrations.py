@@ -19,9 +19,7 @@ def both(make):
         firms = []
         for number, reference in zip(numbers, references, strict=True):
             firm = make.Organisation()
-            booked = make.Registration(
-                event=event, organisation=firm, purchase_reference=reference, note=reference
-            )
+            booked = make.Registration(event=event, organisation=firm, purchase_reference=reference)
             for _ in range(number):
                 make.delegate(ticket, registration=booked)
             firms.append(firm)
@@ -64,6 +62,26 @@ def test_it_becomes_one_registration_with_all_of_their_people(app, session, both
     assert "It becomes one registration" in merged(kept, lost)
     assert booked(session) == [(kept.id, 3, "PO-7")]
     assert {row.organisation_id for row in session.scalars(select(Delegate))} == {kept.id}
+    assert findings(app) == []
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(("role", "note"), [("member", ""), ("administrator", "I have epilepsy.")])
+def test_what_is_personal_stays_with_who_registered(
+    app, browser, session, make, merged, role, note
+):
+    ticket = make.ticket(make.Event(), 9)
+    kept, lost = make.Organisation(), make.Organisation()
+    kari, liv = make.colleague(kept, role), make.colleague(lost, role)
+    for person, own_note in ((kari, ""), (liv, note)):
+        browser.sign_in(person)
+        answers = {"people-0-ticket_id": str(ticket.id), "note": own_note}
+        if role != "member":
+            answers |= {"people-0-name": person.name, "people-0-email": person.email}
+        browser.fill("events.register", answers, slug=ticket.event.slug)
+    assert "each with its own note" in merged(kept, lost)
+    rows = select(Registration.organisation_id, Registration.registered_by_id, Registration.note)
+    assert set(session.execute(rows)) == {(kept.id, kari.id, ""), (kept.id, liv.id, note)}
     assert findings(app) == []
 
 
