@@ -7,7 +7,15 @@ from uuid import UUID
 from flask import request
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, Field, SelectField, SelectMultipleField, SubmitField, TelField
+from wtforms import (
+    BooleanField,
+    Field,
+    HiddenField,
+    SelectField,
+    SelectMultipleField,
+    SubmitField,
+    TelField,
+)
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Optional
 from wtforms.widgets import CheckboxInput, ListWidget
@@ -36,6 +44,7 @@ from portal.events.service.delegates import Substitute
 from portal.models import Delegate, DelegateState, Event
 from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
+from portal.platform.versions import short_hash
 from portal.web.forms.choices import as_id
 from portal.web.forms.fields import MarkedText, MaxLength, Prose, Trimmed
 from portal.web.forms.form import BlankForm, Form
@@ -67,6 +76,7 @@ class ReasonForm(ReasonInBothLanguages, BlankForm):
 class DetailsForm(Form):
     """The spelling of a name, a title, a number: the person stays the same."""
 
+    seen = HiddenField()
     name = Trimmed(_("Name"), validators=[InputRequired(_("Write the name.")), LINE], render_kw=OFF)
     title = Trimmed(_("Job title"), validators=[LINE], render_kw=OFF)
     phone = phone_field()
@@ -79,7 +89,8 @@ class DetailsForm(Form):
     @classmethod
     def about(cls, delegate: Delegate) -> Self:
         """Fill in what is known; whoever binds the organisation can mend what its invoice says."""
-        form = cls(obj=delegate, purchase_reference=delegate.registration.purchase_reference)
+        reference = delegate.registration.purchase_reference
+        form = cls(obj=delegate, purchase_reference=reference, seen=short_hash(delegate.email))
         if not (delegate.price_ore and policy.binds(current_actor(), delegate)):
             del form.purchase_reference
         return form

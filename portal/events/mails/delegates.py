@@ -351,7 +351,7 @@ def event_cancelled(delegate: Delegate) -> list[Letter]:
         with_entry=True,
     )  # fmt: skip
     values = about(delegate, contact=name_contact(delegate.event))
-    return [to_delegate(delegate, words, values=values)]
+    return to_holder(delegate, words, values=values)
 
 
 def message(delegate: Delegate, *, subject: str, text: str, writer: Actor) -> Letter:

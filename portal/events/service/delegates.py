@@ -43,10 +43,12 @@ from portal.models import (
 )
 from portal.platform import mail
 from portal.platform.mail import Letter
+from portal.platform.versions import short_hash
 
 NO_REASON = Sentence(N_("Say why. Those who are told read it."))
 TOO_LATE = Sentence(N_("This offer has ended, and the place is held no longer."))
 ONLY_CONFIRMED = Sentence(N_("Only a confirmed place can be given to a colleague."))
+OTHER_HOLDER = Sentence(N_("The place was given to somebody else since you opened this page."))
 HAS_ENDED = Sentence(N_("This registration has ended. It stays as it was."))
 NOT_NOW = Sentence(N_("The ticket can be changed of a confirmed place and of a request."))
 ASK_THE_TEAM = Sentence(N_("The event team decides who gets this ticket. Ask them to change it."))
@@ -279,12 +281,15 @@ def correct(
     phone: str,
     title: str,
     purchase_reference: str | None = None,
+    seen: str = "",
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Mend a name, a number, a title or the purchase reference: the person stays the same."""
+    """Mend a name, a number, a title or the purchase reference of the holder who was `seen`."""
     lock_event_of(delegate)
     require_right(delegate, policy.speaks_for, actor=actor, now=now)
+    if seen and seen != short_hash(delegate.email):
+        raise Refused(OTHER_HOLDER)
     registrations.check_name(name, field="name")
     if delegate.state not in ACTIVE_STATES:
         raise Refused(HAS_ENDED)
@@ -339,7 +344,7 @@ def change_ticket(
             raise Refused(FULL)
         capacity.take_places(new - old)
         capacity.release_places(old - new)
-        place_aid.take_back(delegate, actor=actor, now=now)
+        place_aid.take_back(delegate, why=place_aid.OTHER_TICKET, actor=actor, now=now)
     delegate.ticket, delegate.price_ore = ticket, ticket.price_ore
     delegate.currency, delegate.vat_code = ticket.currency, ticket.vat_code
     add_change(delegate, "change_ticket", before=delegate.state.value, actor=actor, now=now)

@@ -8,7 +8,7 @@ from uuid import UUID
 
 from sqlalchemy import ColumnElement, literal, select
 
-from portal.aid.queries.ledger import counted_with, entries_about, survivor_of, taken_back
+from portal.aid.queries.ledger import counted_with, entries_about, left_over, survivor_of
 from portal.aid.service import ledger
 from portal.aid.service.ceilings import require_room
 from portal.aid.service.ledger import AidWords
@@ -23,6 +23,7 @@ from portal.models import (
     AidScheme,
     Delegate,
     DelegateState,
+    EventState,
     Organisation,
     Registration,
     TicketType,
@@ -32,6 +33,8 @@ from portal.platform.exchange_rates import KRONER
 from portal.platform.language import in_both
 
 GIVEN_BACK = Sentence(N_("The place was given back."))
+OTHER_TICKET = Sentence(N_("The ticket was changed."))
+EVENT_CANCELLED = Sentence(N_("The event was cancelled."))
 NOT_GRANTED = Sentence(N_("This place counts as aid to the company, which cannot be granted now."))
 WRITE_TO_US = N_("%(reason)s Write to us, and we see what can be done.")
 #: An event, and a kind of ticket.
@@ -68,7 +71,8 @@ def follow_step(delegate: Delegate, step: Step, *, actor: Actor, now: datetime) 
     if has and not had:
         grant(delegate, actor=actor, now=now)
     if had and not has:
-        take_back(delegate, actor=actor, now=now)
+        is_off = delegate.event.state is EventState.CANCELLED
+        take_back(delegate, why=EVENT_CANCELLED if is_off else GIVEN_BACK, actor=actor, now=now)
 
 
 def hold_place_aid(delegate: Delegate, *, now: datetime) -> None:
@@ -145,16 +149,17 @@ def advice_on_refusal(company: Organisation, *, actor: Actor) -> Iterator[None]:
         raise Refused(Sentence(WRITE_TO_US, {"reason": reason})) from None
 
 
-def take_back(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
+def take_back(
+    delegate: Delegate, *, why: Sentence = GIVEN_BACK, actor: Actor, now: datetime
+) -> None:
     """Take back what is left of the aid of a place that is not used.
 
     Why somebody does not come stays out of the ledger, which colleagues read and nobody erases.
     """
     if delegate.organisation is None or delegate.ticket.aid_ore is None:
         return
-    why = in_both(GIVEN_BACK)
     for entry in entries_about(delegate):
         ledger.lock_scheme(entry.scheme)  # staff may be taking back a part
-        remaining = entry.cents - taken_back(entry) if entry.kind is AidKind.GRANTED else 0
-        if remaining:
-            ledger.take_back(entry, remaining, reason=why, actor=actor, now=now)
+        cents, amount = left_over(entry) if entry.kind is AidKind.GRANTED else (0, 0)
+        if cents:
+            ledger.take_back(entry, cents, amount=amount, reason=in_both(why), actor=actor, now=now)

@@ -9,6 +9,8 @@ from portal.events.service import delegates, tickets
 from portal.events.service.tickets import TicketTerms
 from portal.models import AidEntry, AidHold, AidKind, ExchangeRate
 
+REASONS = select(AidEntry.reason).where(AidEntry.kind == AidKind.REVERSED).order_by(AidEntry.id)
+
 
 @pytest.fixture
 def scheme(make, session):
@@ -52,8 +54,7 @@ def test_aid_comes_with_the_place_as_long_as_there_is_room(
     assert granted(session, company) == 2_000_00
     actions(delegates.cancel, liv, reason="The stand is smaller.", by=staff)
     assert granted(session, company) == 0
-    back = select(AidEntry.reason).where(AidEntry.kind == AidKind.REVERSED).order_by(AidEntry.id)
-    assert session.scalars(back).all() == ["The place was given back."] * 2
+    assert session.scalars(REASONS).all() == ["The place was given back."] * 2
 
 
 def test_another_ticket_is_other_aid(
@@ -66,6 +67,20 @@ def test_another_ticket_is_other_aid(
     assert granted(session, company) == 2_000_00
     actions(delegates.change_ticket, ola, plain.id, by=coordinator)
     assert granted(session, company) == 0
+    assert session.scalars(REASONS).all() == ["The ticket was changed."]
+
+
+def test_a_cancelled_event_takes_back_every_krone_and_says_why(
+    actions, browser, session, event, stand, known, company, coordinator, make
+):
+    session.scalars(select(ExchangeRate)).one().millionths = 11_734_500
+    actions.register(stand, "Ola Vik", by=coordinator, organisation=company)
+    browser.sign_in(make.staff("administrator"))
+    part = {"amount": "5000", "reason": "A smaller stand."}
+    browser.fill("aid.take_back", part, id=session.scalars(select(AidEntry.id)).one())
+    browser.fill("events.cancel_event", {"reason": "The fair is off."}, slug=event.slug)
+    assert session.scalars(REASONS).all() == ["A smaller stand.", "The event was cancelled."]
+    assert sum(session.scalars(select(AidEntry.amount))) == 0
 
 
 def test_a_company_declares_before_somebody_is_registered_again(

@@ -1,0 +1,42 @@
+"""A page or a letter for somebody who does not hold a place any more."""
+
+from sqlalchemy import select
+
+from portal.events.jobs import notify_delegates
+from portal.models import Affiliation, OutgoingMail
+from tests.support.browser import data_to_submit
+
+
+def test_an_older_page_does_not_give_the_substitute_the_former_name(browser, make):
+    firm = make.Organisation()
+    place = make.delegate(make.ticket(make.Event(), 9), organisation=firm, name="Ola Vik")
+    browser.sign_in(make.colleague(firm))
+    opened = data_to_submit(browser.get("events.correct", id=place.id).select_one("main form"))
+    liv = {"who": "", "name": "Liv Dal", "email": "liv@example.org"}
+    browser.fill("events.substitute", liv, id=place.id)
+    page = browser.send("events.correct", opened | {"phone": "99887766"}, id=place.id, expect=409)
+    assert "given to somebody else" in page.text
+    assert (place.name, place.phone) == ("Liv Dal", "")
+
+
+def test_who_left_the_company_is_not_sent_to_a_closed_page_by_a_cancellation(
+    app, browser, session, make
+):
+    firm, event = make.Organisation(), make.Event()
+    boss, kari = make.colleague(firm), make.colleague(firm, "member")
+    make.delegate(
+        make.ticket(event, 9), organisation=firm, email=kari.email, person=kari, registered_by=boss
+    )
+    browser.sign_in(boss)
+    role = session.scalar(select(Affiliation).filter_by(person_id=kari.id))
+    browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)
+    browser.sign_in(make.staff("events"))
+    browser.fill("events.cancel_event", {"reason": "The fair is off."}, slug=event.slug)
+    job = str(event.id), f"cancelled:{event.sequence}"
+    session.commit()
+    with app.app_context():
+        notify_delegates(*job)
+    letters = select(OutgoingMail.text).filter_by(recipient=kari.email)
+    [letter] = session.scalars(letters.where(OutgoingMail.subject.endswith("is cancelled")))
+    assert "/events/registrations/" not in letter
+    assert "/events/delegates/" not in letter
