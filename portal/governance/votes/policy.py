@@ -44,7 +44,7 @@ def cancels(actor: Actor, ballot: Ballot) -> bool:
 
 
 def reads_voters(actor: Actor, ballot: Ballot) -> bool:
-    """Those who run the vote; once it is certified, members too."""
+    """Those who run the vote; once it is certified, also members, staff and whoever has a seat."""
     return ballot.state is BallotState.CERTIFIED or runs(actor, ballot)
 
 

@@ -1,6 +1,6 @@
 """Initiatives with their partners, people and contracts, and what is told of them."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import datetime
 from uuid import UUID
 
@@ -64,6 +64,16 @@ def initiative_to_move(slug: str, _move: str, *, actor: Actor) -> Initiative:
 def initiative_to_export(slug: str, _kind: str, *, actor: Actor) -> Initiative:
     """Find an initiative whose figures are saved as a file. Raises Missing."""
     return initiative(slug, actor=actor)
+
+
+def named_employers(initiative: Initiative, *, actor: Actor | None) -> Collection[UUID]:
+    """Return the organisations to name beside its people: partners, and what a visitor sees."""
+    visible = Organisation.visible_to(actor).with_only_columns(Organisation.id)
+    partners = select(InitiativePartner.organisation_id).filter_by(
+        initiative_id=initiative.id, left_on=None
+    )
+    employers = Organisation.id.in_({each.organisation_id for each in initiative.team})
+    return set(db.session.scalars(visible.where(employers).union(partners)))
 
 
 def partners(initiative: Initiative, *, now: datetime) -> Sequence[ResultRow]:

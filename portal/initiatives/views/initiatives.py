@@ -60,6 +60,7 @@ def initiative(initiative: Initiative) -> ResponseReturnValue:
         items=catalogue_queries.catalogue(actor=actor, whose=initiative),
         articles=queries.newest_articles(initiative, actor=actor, now=now),
         events=queries.nearest_events(initiative, actor=actor, now=now),
+        employers=queries.named_employers(initiative, actor=actor),
         may_lead=bool(actor and policy.leads(actor, initiative)),
     )
 

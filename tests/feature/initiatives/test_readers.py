@@ -57,3 +57,16 @@ def test_a_copy_does_not_tell_who_left_what_became_of_a_request(app, browser, se
     browser.get("initiatives.help_request", id=asked.id, expect=404)
     [row] = in_copy(app, anna, "help_requests")
     assert (row["wish"], row["state"]) == (asked.wish, None)
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("firm", ["listed", "partner", "unlisted"])
+def test_strangers_do_not_read_the_unlisted_employer_of_an_expert(browser, make, firm):
+    employer = make.voting_member(
+        display_name="Ravn", listed=firm == "listed", confirmed_at=days(-9)
+    )
+    expert = make.InitiativePerson(title="Expert", organisation=employer, listed=True)
+    if firm == "partner":
+        make.InitiativePartner(initiative=expert.initiative, organisation=employer)
+    page = browser.get("initiatives.initiative", slug=expert.initiative.slug)
+    assert ("Expert, Ravn" in page.text) is (firm != "unlisted")

@@ -173,7 +173,10 @@ class OrganisationForm(Edited, FactsFields, Form):
     )
     shows_size = BooleanField(_("Show how many people work here"))
     shows_website = BooleanField(_("Show the website"))
-    shows_people = BooleanField(_("Show the names and titles of our people"))
+    shows_people = BooleanField(
+        _("Show the names and titles of our people"),
+        description=_("Whoever has a seat in a board or group is named with it all the same."),
+    )
 
     @classmethod
     def about(cls, organisation: Organisation) -> Self:
