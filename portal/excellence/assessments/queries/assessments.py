@@ -1,11 +1,11 @@
 """Assessments as the office looks them up: what is asked, what is said of it, who does what."""
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import func, or_, select
+from sqlalchemy import exists, func, or_, select
 from sqlalchemy.orm import contains_eager, defer, joinedload
 
 from portal.core.errors import present
@@ -14,21 +14,26 @@ from portal.excellence.indicators.queries.indicators import is_newest_of_indicat
 from portal.extensions import db
 from portal.models import (
     Actor,
+    Affiliation,
     Assessment,
     AssessmentDocument,
     AssessmentExpert,
     AssessmentScore,
     AssessmentState,
     AssessmentTask,
+    Body,
+    BodySeat,
     EvidenceDocument,
     Indicator,
     IndicatorReading,
     IndicatorSet,
     Person,
+    StaffGrant,
     StaffRole,
     StoredFile,
 )
-from portal.platform.auth.roles import helps_here, read_roles
+from portal.models.governance.bodies import seat_counts
+from portal.platform.auth.roles import helps_here, in_force
 from portal.platform.auth.who import request_time
 from portal.platform.staff import people_who_work_on
 
@@ -238,11 +243,22 @@ def experts(assessment: Assessment) -> Sequence[AssessmentExpert]:
     return db.session.scalars(whole.order_by(AssessmentExpert.id).limit(MOST)).all()
 
 
+def people_with_role(people: Iterable[Person], *, now: datetime) -> Collection[UUID]:
+    """Return those of some people who have a role in the cluster: no evidence opens for them."""
+    sits = select(BodySeat.id).join(BodySeat.body).where(BodySeat.person_id == Person.id)
+    has_one = or_(
+        exists().where(Affiliation.person_id == Person.id, *in_force(Affiliation, now=now)),
+        exists().where(StaffGrant.person_id == Person.id, *in_force(StaffGrant, now=now)),
+        sits.where(Body.dissolved_on.is_(None), *seat_counts(now=now)).exists(),
+        helps_here(Person.id, now=now),
+    )
+    ids = [person.id for person in people]
+    return set(db.session.scalars(select(Person.id).where(Person.id.in_(ids), has_one)))
+
+
 def has_role(person: Person, *, now: datetime) -> bool:
-    """Tell whether somebody has a role in the cluster: then no evidence opens for them."""
-    roles = read_roles(person.id, now=now)
-    helps = db.session.scalar(select(helps_here(person.id, now=now)))
-    return bool(roles.standings or roles.staff or roles.seats or helps)
+    """Tell the same of one person."""
+    return bool(people_with_role([person], now=now))
 
 
 def last_position(assessment: Assessment) -> int:

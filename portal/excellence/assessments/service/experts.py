@@ -133,5 +133,10 @@ def answer(
     if is_new:
         question.answer, question.answered_at, question.answered_by_id = text, now, actor.id
     audit.record(AssessmentAction.QUESTION_ANSWERED, assessment, actor=actor, now=now)
-    if is_new and rules.gets_answers(question.expert, now=now):
+    if is_new and is_answered_by_letter(question.expert, now=now):
         mail.queue(mails.answer_letter(question))
+
+
+def is_answered_by_letter(expert: AssessmentExpert, *, now: datetime) -> bool:
+    """Tell whether an expert is sent an answer: only while the evidence opens for them."""
+    return rules.gets_answers(expert, now=now) and not queries.has_role(expert.person, now=now)

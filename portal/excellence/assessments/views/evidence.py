@@ -34,7 +34,7 @@ def freeze(assessment: Assessment, form: FreezeForm) -> ResponseReturnValue:
     now = request_time()
     if form.accepted:
         service.freeze(assessment, form.copies, form.values, actor=current_actor(), now=now)
-        flash_frozen(assessment)
+        flash(name_frozen(assessment), "good")
         return redirect(url_for(".assessment", id=assessment.id))
     return render_template(
         "excellence/assessments/freeze.html",
@@ -47,18 +47,12 @@ def freeze(assessment: Assessment, form: FreezeForm) -> ResponseReturnValue:
     )
 
 
-def flash_frozen(assessment: Assessment) -> None:
-    """Say who can read frozen evidence now, and who was given a role since being invited."""
+def name_frozen(assessment: Assessment) -> str:
+    """Say who can read frozen evidence now."""
     invited = [each.person for each in queries.experts(assessment) if each.ended_at is None]
-    with_role = [person for person in invited if queries.has_role(person, now=request_time())]
-    if len(invited) > len(with_role):
-        flash(_("The evidence is frozen. The experts can read it now."), "good")
-    else:
-        flash(_("The evidence is frozen. Invite the experts, so that they can read it."), "good")
-    for person in with_role:
-        warning = _("%(name)s has a role here now, and cannot be an expert. End their part, and"
-                    " invite another.", name=person.name)  # fmt: skip
-        flash(warning, "wait")
+    if len(invited) > len(queries.people_with_role(invited, now=request_time())):
+        return str(_("The evidence is frozen. The experts can read it now."))
+    return str(_("The evidence is frozen. Invite the experts, so that they can read it."))
 
 
 @bp.post("/<uuid:id>/reopen")

@@ -53,7 +53,7 @@ def answer(question: ExpertQuestion, form: AnswerForm) -> ResponseReturnValue:
         )
     text, version = form.answer.data or "", form.edited_version.data
     service.answer(question, text, version=version, actor=current_actor(), now=request_time())
-    if rules.gets_answers(question.expert, now=request_time()):
+    if service.is_answered_by_letter(question.expert, now=request_time()):
         flash_people_told([question.expert.person.email], _("Your answer is sent."))
     else:
         flash(_("Saved. No letter is sent, because this expert has no access any more."), "warning")

@@ -60,6 +60,7 @@ def assessment(assessment: Assessment) -> ResponseReturnValue:
         recommended=[task for task in tasks if task.assessment_id != assessment.id],
         left_documents=queries.documents(assessment) if rules.was_dropped(assessment) else (),
         experts=experts,
+        with_role=queries.people_with_role((each.person for each in experts), now=now),
         expert_questions=packs.expert_questions(assessment) if experts else (),
         expert_scores=packs.scores_when_given_up(assessment),
         visit=rules.visit_days(assessment),

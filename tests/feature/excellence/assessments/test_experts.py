@@ -292,3 +292,16 @@ def test_who_was_an_expert_can_accept_the_invitation_of_a_member(browser, sessio
     browser.fill("members.invitation", form="form[action$='/accept']", key="letter")
     assert session.scalar(select(Affiliation).filter_by(person_id=expert.person_id))
     browser.get("site.desk")
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("role", ["Affiliation", "BodySeat", "StaffGrant", "Mentor"])
+def test_a_role_after_freezing_is_told_to_the_office_and_stops_its_answers(
+    browser, session, make, office, expert, indicators, role
+):
+    question = make.ExpertQuestion(expert=expert, indicator=indicators[0])
+    getattr(make, role)(person=expert.person)
+    page = browser.get("assessments.assessment", id=expert.assessment_id)
+    assert "Ana Sousa has a role here now" in page.text
+    browser.fill("assessments.answer", {"answer": "All of them."}, id=question.id)
+    assert not letters_to(session, expert.person.email)
