@@ -348,6 +348,13 @@ def portal_or_arranges(actor: Actor, session: MentorSession) -> bool:
     return actor is PORTAL or arranges(actor, session)
 
 
+def cancels_session(actor: Actor, session: MentorSession) -> bool:
+    """Those who arrange the time; of one that was written down afterwards, not the company."""
+    if actor is not PORTAL and session.created_at >= session.starts_at:
+        return takes_back_report(actor, session)
+    return portal_or_arranges(actor, session)
+
+
 def reads_staff_notes(actor: Actor, session: MentorSession) -> bool:
     """The mentor, and the programme team, except about an organisation of their own."""
     place = session.participation

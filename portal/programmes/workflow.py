@@ -232,7 +232,7 @@ MENTOR_SESSION: Workflow[MentorSession, Actor] = Workflow(
     Move(name="remove", label=N_("Take back"), sources=(H.FREE,), target=H.CANCELLED,
          may=policy.portal_or_hosts),
     Move(name="cancel", label=N_("Cancel this time"), sources=(H.BOOKED,), target=H.CANCELLED,
-         may=policy.portal_or_arranges, unless=session_rules.already_begun),
+         may=policy.cancels_session, unless=session_rules.already_begun),
     Move(name="call_off", label=N_("It was called off"), sources=(H.BOOKED,), target=H.CANCELLED,
          may=policy.resolves_dispute, unless=session_rules.not_reported_by_both),
     Move(name="take_back", label=N_("Take back"), sources=(H.HELD, H.MISSED), target=H.CANCELLED,

@@ -49,18 +49,26 @@ def introduction(mentoring: Mentoring, people: Iterable[Person]) -> Sequence[Let
     return letters(mentoring, people, to_mentor=to_mentor, to_company=to_company)
 
 
+def resumption_notice(mentoring: Mentoring, people: Iterable[Person]) -> Sequence[Letter]:
+    """Tell both sides that they go on where they stopped."""
+    text = N_("%(company)s takes part in “%(cohort)s” again, with the hours that were left."
+              " Times have to be booked anew.")  # fmt: skip
+    words = (N_("%(mentor)s is the mentor of %(company)s again"), (text,))
+    return letters(mentoring, people, to_mentor=words, to_company=words)
+
+
 def end_notice(
     mentoring: Mentoring, people: Iterable[Person], *, cancelled: bool, has_another: bool
 ) -> Sequence[Letter]:
     """Tell both sides that a mentor follows a company no longer, and that times are cancelled."""
     booked = (N_("Times that you had booked are cancelled."),) if cancelled else ()
     to_mentor = (
-        N_("You are not the mentor of %(company)s any more"),
+        N_("Your time as mentor of %(company)s in “%(cohort)s” has ended"),
         (N_("Your time with %(company)s in “%(cohort)s” has ended. Thank you for your help."),
          *booked, N_("Your notes stay on the page.")),
     )  # fmt: skip
     to_company = (
-        N_("%(mentor)s is not your mentor any more"),
+        N_("%(mentor)s is no longer your mentor in “%(cohort)s”"),
         (N_("%(mentor)s no longer mentors %(company)s in “%(cohort)s”."), *booked,
          *describe_remaining_help(mentoring, has_another=has_another),
          N_("Your notes stay on the page.")),

@@ -18,6 +18,7 @@ from portal.programmes.audit_actions import MentorAction
 from portal.programmes.mails import mentors as letters
 from portal.programmes.queries import mentorings as queries
 from portal.programmes.queries import mentors as mentor_queries
+from portal.programmes.queries.cohorts import company_to_notify
 from portal.programmes.queries.mentor_people import people_of_mentoring
 from portal.programmes.queries.mentorings import minutes_spent
 from portal.programmes.rules import mentors as rules
@@ -71,7 +72,16 @@ def agree(
     db.session.add(mentoring)
     record(MentorAction.AGREED, mentoring, actor=actor, now=now)
     mail.queue(*letters.introduction(mentoring, people_of_mentoring(mentoring, now=now)))
+    notify_of_absence(mentoring, now=now)
     return mentoring
+
+
+def notify_of_absence(mentoring: Mentoring, *, now: datetime) -> None:
+    """Tell a company of an absence that its mentor entered before it had them."""
+    until = mentoring.mentor.away_until
+    if until and until >= today(now=now):
+        people = company_to_notify(mentoring.participation, now=now)
+        mail.queue(*letters.absence_notice(mentoring, people))
 
 
 def lock_mentor(id: UUID, participation: Participation, *, now: datetime) -> Mentor:
@@ -148,7 +158,8 @@ def resume(mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
     if mentoring.mentor in mentor_queries.mentors_for(mentoring.participation, now=now):
         mentoring.ended_on = None
         record(MentorAction.RESUMED, mentoring, actor=actor, now=now)
-        mail.queue(*letters.introduction(mentoring, people_of_mentoring(mentoring, now=now)))
+        mail.queue(*letters.resumption_notice(mentoring, people_of_mentoring(mentoring, now=now)))
+        notify_of_absence(mentoring, now=now)
 
 
 def end_all_of_mentor(mentor: Mentor, *, actor: Actor, now: datetime) -> None:

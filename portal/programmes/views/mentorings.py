@@ -12,7 +12,7 @@ from portal.programmes.queries import mentor_sessions as session_queries
 from portal.programmes.queries import mentorings as queries
 from portal.programmes.queries.cohorts import participation as find_participation
 from portal.programmes.service import mentor_sessions, mentorings
-from portal.programmes.views.flashes import flash_both_told
+from portal.programmes.views.flashes import flash_both_told, flash_told_of_session
 from portal.programmes.views.mentors import bp
 from portal.web.access import allows, current_actor, request_time, sees
 
@@ -90,5 +90,8 @@ def plan_session(mentoring: Mentoring, form: PlanSessionForm) -> ResponseReturnV
         return form.page("programmes/mentors/plan_session.html", mentoring=mentoring, closed=closed)
     actor, now = current_actor(), request_time()
     session = mentor_sessions.plan(mentoring, form.appointment(), actor=actor, now=now)
-    flash(_("The time is planned."), "good")
+    if session.starts_at > now:
+        flash_told_of_session(session, _("The time is planned."))
+    else:
+        flash(_("The time is planned."), "good")
     return redirect(url_for(".session", id=session.id))

@@ -21,7 +21,7 @@ MILESTONE = Thing(participation=PARTICIPATION)
 PART = Thing(application=APPLICATION)
 MENTOR = Thing(person_id=PEOPLE["nobody's"].id)
 MENTORING = Thing(mentor=MENTOR, participation=PARTICIPATION)
-SESSION = Thing(mentor=MENTOR, participation=PARTICIPATION)
+SESSION = Thing(mentor=MENTOR, participation=PARTICIPATION, created_at=1, starts_at=2)
 
 #: Every policy about a thing, with the thing, and who may: written by hand, never read from there.
 TEAM = {"team", "preparer", "team, own company", "team, elsewhere", "portal admin"}
@@ -82,6 +82,7 @@ TABLE = {
     "arranges": (SESSION, COMPANY | TEAM | {"nobody's"}),
     "portal_or_hosts": (SESSION, TEAM | {"nobody's", "portal"}),
     "portal_or_arranges": (SESSION, COMPANY | TEAM | {"nobody's", "portal"}),
+    "cancels_session": (SESSION, COMPANY | TEAM | {"nobody's", "portal"}),
     "takes_back_report": (SESSION, IMPARTIAL | {"nobody's"}),
     "resolves_dispute": (SESSION, IMPARTIAL),
     "reads_staff_notes": (SESSION, IMPARTIAL | {"nobody's"}),

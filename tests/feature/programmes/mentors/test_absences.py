@@ -80,3 +80,26 @@ def test_who_enters_a_return_reads_who_is_not_told(browser, mentor, ola, unreach
     come_back(browser, mentor)
     text = browser.open("GET", browser.response.location).text
     assert ("Nobody can be written to at: Brim." in text) is is_early
+
+
+@pytest.mark.parametrize("is_away", [True, False])
+def test_a_company_hears_of_an_absence_that_was_entered_before_it_got_the_mentor(
+    browser, session, team, founder, mentor, place, is_away
+):
+    mentor.away_from = days(3 if is_away else -30).date()
+    mentor.away_until = days(30 if is_away else -3).date()
+    browser.sign_in(team)
+    terms = {"goal": "Sell", "mentor_id": str(mentor.id), "hours": "1"}
+    browser.fill("mentors.match", terms, id=place.id)
+    told = [address for address, subject in mails(session) if " is away from " in subject]
+    assert told == ([founder.email] if is_away else [])
+
+
+def test_who_plans_a_time_reads_that_no_letter_reaches_the_company(
+    browser, mentoring, ola, founder, bounce
+):
+    bounce(founder)
+    browser.sign_in(ola)
+    when = {"starts_at": f"{days(9):%Y-%m-%d}T10:00"}
+    browser.fill("mentors.plan_session", when, id=mentoring.id)
+    assert "Our letters reach nobody" in browser.open("GET", browser.response.location).text

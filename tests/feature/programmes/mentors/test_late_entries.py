@@ -228,3 +228,17 @@ def test_office_hours_from_before_a_mentoring_take_no_time_to_come(
     browser.fill("mentors.change_terms", {"hours": "5"}, id=mentoring.id)
     answers = {"mentor_id": str(mentor.id), "goal": "Export", "hours": "4"}
     browser.fill("mentors.match", answers, id=admitted(make, cohort).id)
+
+
+def test_a_company_does_not_take_back_the_hour_that_its_mentor_wrote_down(
+    browser, session, mentoring, mentor, place
+):
+    browser.sign_in(mentor.person)
+    past = {"starts_at": f"{days(-2):%Y-%m-%d}T10:00", "topic": "Pricing"}
+    browser.fill("mentors.plan_session", past, id=mentoring.id)
+    hour = session.scalars(select(MentorSession)).one()
+    assert browser.get("mentors.session", id=hour.id).main.find("a", string="Take back")
+    browser.sign_in(place.responsible)
+    assert not browser.get("mentors.session", id=hour.id).main.find("a", string="Take back")
+    browser.send("mentors.cancel", id=hour.id, expect=403)
+    assert (hour.state, hour.topic) == (SessionState.BOOKED, "Pricing")

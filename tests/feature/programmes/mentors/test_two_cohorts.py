@@ -2,6 +2,7 @@
 
 from portal.models import CohortState, ParticipationState, SessionState
 from tests.factories.base import days
+from tests.feature.programmes.records import mails
 
 
 def test_the_cohort_that_a_mentor_follows_is_proposed_and_named(
@@ -48,3 +49,16 @@ def test_enter_books_no_other_hour_in_place_of_one_that_is_gone(
     page = browser.open("POST", action, data=typed, expect=422)
     assert page.select_one("[name=topic]").text.strip() == "Price"
     assert free.state is SessionState.FREE
+
+
+def test_letters_name_the_cohort_that_is_left_and_promise_no_hours_anew_on_return(
+    browser, session, team, founder, mentoring, place
+):
+    place.cohort.name_en = "Incubator"
+    browser.sign_in(team)
+    browser.fill("programmes.leave_cohort", {"reason": "No time."}, id=place.id)
+    browser.fill("programmes.readmit", {"reason": "Time again."}, id=place.id)
+    assert [text for to, text in mails(session) if to == founder.email and "mentor" in text] == [
+        "Ola Berg is no longer your mentor in “Incubator”",
+        "Ola Berg is the mentor of Nordlys Graphics again",
+    ]
