@@ -89,6 +89,11 @@ class Actor:
         """The organisations that this person belongs to."""
         return tuple(standing.organisation_id for standing in self.standings)
 
+    @property
+    def member_ids(self) -> tuple[UUID, ...]:
+        """Those of their organisations that are members in good standing."""
+        return tuple(each.organisation_id for each in self.standings if each.member)
+
     def is_outside(self, organisation_id: QueryableAttribute[UUID]) -> ColumnElement[bool]:
         """Return what is true of a column where it holds no organisation of this person's."""
         return organisation_id.not_in((*self.organisation_ids, *self.merged_ids))

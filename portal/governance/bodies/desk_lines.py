@@ -223,6 +223,7 @@ def own_ending_term(row: DeskRow) -> Line:
 def left_seats(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the seats that wait for a successor of somebody who left."""
     own = BodySeat.organisation_id.in_(actor.represented_ids) & Body.kind.in_(policy.GROUPS)
+    own &= ~BodySeat.organisation.has(was_member(now=now))
     if not gives_seats(actor) and not actor.represented_ids:
         return None
     query = select(*columns(id=BodySeat.id, person=Person.name, at=BodySeat.ends_at, **OF_BODY))

@@ -15,7 +15,7 @@ from wtforms.validators import DataRequired, InputRequired, Optional
 from portal.core.addresses import email_address
 from portal.governance.bodies import policy
 from portal.governance.bodies.queries import seats as queries
-from portal.governance.bodies.rules import OF_ASSEMBLY, SeatPeriod, last_day_of_term
+from portal.governance.bodies.rules import DAY, OF_ASSEMBLY, SeatPeriod, last_day_of_term
 from portal.governance.bodies.service.bodies import BodyTerms
 from portal.governance.bodies.service.competition import standing_rules
 from portal.governance.bodies.service.seats import SeatTerms
@@ -215,6 +215,8 @@ class SuccessorForm(InvitationFields):
         last = last_day_of_term(seat.body, first)
         if seat.awaits_successor:
             rest = last_day_of_term(seat.body, language.day_of(seat.starts_at, language.zone()))
+            if seat.planned_end:  # the midnight after its last day
+                rest = language.day_of(seat.planned_end, language.zone()) - DAY
             last = rest if rest and rest > first else last
         form = cls(data={"starts_on": first, "ends_on": last})
         if not policy.appoints(current_actor(), seat.body):

@@ -24,11 +24,14 @@ from portal.platform.locks import lock
 
 @jobs.job("written_procedures.close", every=timedelta(minutes=10))
 def close_written_procedures() -> None:
-    """Count the answers to proposals whose time is over."""
+    """Count the answers to proposals whose time is over; ask new voters about the others."""
     now = clock.now()
     with transaction(writing=False):
-        due = procedure_queries.due(now=now)
-    jobs.for_each(due, lambda id: written_procedures.close_when_due(id, now=now))
+        due, under_way = procedure_queries.due(now=now), procedure_queries.under_way(now=now)
+    jobs.for_each_of(
+        (due, lambda id: written_procedures.close_when_due(id, now=now)),
+        (under_way, lambda id: written_procedures.ask_late_voters(id, now=now)),
+    )
 
 
 @jobs.job("body_meetings.freeze_counts", every=timedelta(days=1))

@@ -84,7 +84,8 @@ class BodySeat(Row):
     """What somebody is in a body, from a moment and perhaps to one. Replaced, never edited.
 
     A seat that is held for an organisation counts only while its person belongs to that one, and
-    `awaits_successor` once they left it. `rules_id` is which rules on competition they accepted.
+    `awaits_successor` once they left it; `planned_end` is when it would have ended else.
+    `rules_id` is which rules on competition they accepted.
     """
 
     __tablename__ = "body_seat"
@@ -119,6 +120,7 @@ class BodySeat(Row):
     ended_by_id: Mapped[UUID | None] = mapped_column(ForeignKey("person.id"))
     reason: Mapped[str] = mapped_column(default="")
     awaits_successor: Mapped[bool] = mapped_column(default=False)
+    planned_end: Mapped[datetime | None]
     rules_id: Mapped[UUID | None] = mapped_column(ForeignKey("page_revision.id"))
     rules_accepted_at: Mapped[datetime | None]
 

@@ -186,7 +186,7 @@ def keeps_seat(*, now: datetime) -> ColumnElement[bool]:
 
 
 def is_own(actor: Actor) -> ColumnElement[bool]:
-    """Return what is true of a voice that somebody has; an unused one ends with their seat."""
+    """Return what is true of a voice that somebody has; an unused one ends with its source."""
     asks_their_body = select(consultation_body.c.consultation_id).where(
         consultation_body.c.body_id.in_(actor.body_ids)
     )
@@ -196,7 +196,8 @@ def is_own(actor: Actor) -> ColumnElement[bool]:
     )
     is_asked = or_(
         ConsultationResponse.sent_at.is_not(None),
-        ConsultationResponse.consultation.has(Consultation.asks_members),
+        ConsultationResponse.consultation.has(Consultation.asks_members)
+        & ConsultationResponse.organisation_id.in_(actor.member_ids),
         keeps_seat(now=clock.now()),
     )
     return or_(

@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.core import clock
-from portal.models import Consultation, OutgoingMail
+from portal.models import Consultation, ConsultationResponse, OutgoingMail
 from tests.factories.members import today
 from tests.feature.governance.test_consultations import letters, work
 
@@ -134,3 +134,21 @@ def test_sent_answers_get_no_wider_audience(browser, make, before, after, is_sen
 def test_the_office_is_warned_that_readers_cannot_be_added_later(browser, make):
     browser.sign_in(make.staff("membership"))
     assert "only choose fewer readers" in browser.get("governance.make_consultation").main.text
+
+
+def test_a_reminder_does_not_clash_with_an_open_form(app, at, browser, session, make):
+    boss, asked = make.colleague(make.voting_member()), make.Consultation()
+    question = make.ConsultationQuestion(consultation=asked)
+    session.commit()
+    work(app)
+    at(clock.now() + timedelta(days=12))
+    voice = session.scalars(select(ConsultationResponse)).one()
+    browser.sign_in(boss)
+    page = browser.get("governance.consultation_response", id=voice.id)
+    opened = {"edited_version": page.select_one("[name=edited_version]")["value"]}
+    session.commit()
+    work(app)
+    assert voice.reminded_at
+    answer = {f"answer_{question.id.hex}": "More fairs."}
+    browser.send("governance.consultation_response", opened | answer, id=voice.id)
+    assert voice.sent_at

@@ -5,6 +5,7 @@ from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, case, exists, func, literal, or_, select
 
+from portal.extensions import db
 from portal.models import (
     Membership,
     MembershipPeriod,
@@ -35,6 +36,12 @@ def was_member(*, now: datetime) -> ColumnElement[bool]:
         MembershipPeriod.to_on > grace_since,
     )
     return any_of & ~goes_on
+
+
+def is_former_member(organisation_id: UUID | None, *, now: datetime) -> bool:
+    """Tell whether an organisation's membership is over."""
+    former = select(Organisation.id).where(Organisation.id == organisation_id, was_member(now=now))
+    return db.session.scalar(former) is not None
 
 
 def select_voting_members(day: date) -> Select[UUID, int]:

@@ -10,6 +10,7 @@ from sqlalchemy.orm import joinedload
 from portal.extensions import db
 from portal.governance.bodies import mails
 from portal.governance.bodies.queries import seats as queries
+from portal.governance.bodies.queries.electorate import is_former_member
 from portal.governance.bodies.service.successions import LEFT, ask_who_follows, successor_of
 from portal.governance.bodies.workflow import SEAT_REQUEST
 from portal.models import (
@@ -36,7 +37,7 @@ def end_with_affiliation(person_id: UUID, organisation_id: UUID, *, now: datetim
     closed = close_requests(*own_requests, now=now)
     mail.queue_to_notified(*map(mails.request_lapsed_letter, closed))
     waiting = [seat for seat in ended if seat.awaits_successor]
-    if waiting:
+    if waiting and not is_former_member(organisation_id, now=now):
         people = representatives(organisation_id, but=person_id)
         mail.queue(*(mails.successor_wanted(seat, each) for seat in waiting for each in people))
     held = [seat for seat in ended if seat.starts_at <= now and seat.body.dissolved_on is None]
@@ -62,6 +63,7 @@ def end_seats(*which: ColumnElement[bool], now: datetime) -> Sequence[BodySeat]:
             ask_who_follows(seat, but=followed)
         is_held = seat.starts_at <= now and seat.body.dissolved_on is None
         seat.awaits_successor = is_held and seat not in followed
+        seat.planned_end = seat.ends_at
         seat.ends_at, seat.reason = max(now, seat.starts_at), LEFT
     return seats
 

@@ -191,6 +191,14 @@ def open_procedures(body_id: UUID, *, now: datetime) -> Sequence[WrittenProcedur
     return db.session.scalars(rows.order_by(WrittenProcedure.closes_at)).all()
 
 
+def under_way(*, now: datetime) -> Sequence[UUID]:
+    """Return the proposals that can be answered just now, in any body."""
+    rows = select(WrittenProcedure.id).where(
+        WrittenProcedure.state == WrittenState.OPEN, WrittenProcedure.closes_at > now
+    )
+    return db.session.scalars(rows.order_by(WrittenProcedure.closes_at).limit(100)).all()
+
+
 def due(*, now: datetime) -> Sequence[UUID]:
     """Return the proposals whose time to answer is over."""
     rows = select(WrittenProcedure.id).where(

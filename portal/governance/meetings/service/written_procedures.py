@@ -133,6 +133,16 @@ def ask_newcomer(seat: BodySeat, *, now: datetime) -> None:
             ask(procedure, [seat.person], now=now)
 
 
+def ask_late_voters(id: UUID, *, now: datetime) -> None:
+    """Ask whoever has got a vote since a proposal went out: a seat can begin to count by itself."""
+    procedure = db.session.get_one(WrittenProcedure, id)
+    lock(procedure)
+    if procedure.state is WrittenState.OPEN:
+        answered = queries.answers(procedure)
+        voters = queries.voters(procedure, now=now)
+        ask(procedure, [seat.person for seat in voters if seat.person_id not in answered], now=now)
+
+
 def unaware_of(earlier: Resolution | None) -> Collection[UUID]:
     """Return who stepped out of an earlier resolution that only its body reads."""
     if earlier is None or earlier.audience is not GovernanceAudience.BODY:

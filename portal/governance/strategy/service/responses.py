@@ -11,6 +11,7 @@ from sqlalchemy.orm import selectinload
 from portal.core.errors import Mistake, Refused, present
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
+from portal.governance.bodies.queries.electorate import is_member
 from portal.governance.strategy import mails, rules
 from portal.governance.strategy.audit_actions import ConsultationAuditAction
 from portal.governance.strategy.queries import consultations as queries
@@ -133,10 +134,13 @@ def take_back(response: ConsultationResponse, *, actor: Actor, now: datetime) ->
 
 
 def has_no_seat(response: ConsultationResponse, *, now: datetime) -> bool:
-    """Tell whether a voice has outlived its seat: it lasts only while it is sent."""
-    if response.organisation_id and not response.consultation.asks_members:
+    """Tell whether a voice has outlived its seat or membership: it lasts only while it is sent."""
+    if response.organisation_id:
+        lasts = keeps_seat(now=now)
+        if response.consultation.asks_members:
+            lasts |= ConsultationResponse.organisation.has(is_member(now=now))
         voice = select(ConsultationResponse.id).filter_by(id=response.id)
-        return db.session.scalar(voice.where(keeps_seat(now=now))) is None
+        return db.session.scalar(voice.where(lasts)) is None
     person_id = response.person_id
     return bool(
         person_id and person_id not in queries.people_to_ask(response.consultation, now=now)
@@ -229,7 +233,7 @@ def representatives_of(organisation_id: UUID, *, now: datetime) -> Sequence[Pers
 def invite(response: ConsultationResponse, *, now: datetime) -> None:
     """Send the invitation for a response, once."""
     if response.invited_at is None:
-        response.invited_at = now
+        note_letter(response, invited_at=now)
         people = people_behind(response, now=now)
         mail.queue(*(mails.invitation_letter(response, person) for person in people))
 
@@ -237,11 +241,16 @@ def invite(response: ConsultationResponse, *, now: datetime) -> None:
 def remind(response: ConsultationResponse, *, now: datetime) -> None:
     """Remind whoever has not answered, once; nobody whose seat has ended since they were asked."""
     if response.reminded_at is None and response.sent_at is None:
-        response.reminded_at = now
+        note_letter(response, reminded_at=now)
         if has_no_seat(response, now=now):
             return
         people = people_behind(response, now=now)
         mail.queue(*(mails.reminder_letter(response, person) for person in people))
+
+
+def note_letter(response: ConsultationResponse, **when: datetime) -> None:
+    """Note when a letter went out. That is no new version, or an open form would clash."""
+    db.session.execute(update(ConsultationResponse).filter_by(id=response.id).values(when))
 
 
 def forget_reminders(consultation: Consultation) -> None:

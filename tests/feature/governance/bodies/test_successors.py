@@ -3,10 +3,11 @@
 from datetime import timedelta
 
 import pytest
+from sqlalchemy import select
 
 from portal.core import clock
 from portal.governance.bodies.service import departures
-from portal.models import SeatRole
+from portal.models import Affiliation, BodySeat, SeatRole
 from portal.platform.database import transaction
 from tests.factories.members import today
 from tests.feature.governance.bodies.conftest import seats, subjects
@@ -123,3 +124,18 @@ def test_the_deputy_of_an_ended_seat_is_no_extra_vote_once_the_board_is_full(
     for deputy, member in ((of_liv, newcomer), (other, stays.person)):
         [seat] = seats(session, person_id=deputy.id, ends_at=None)
         assert seat.deputy_of.person == member
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("months", [None, 24])
+def test_who_follows_somebody_that_left_is_offered_the_rest_of_their_real_term(
+    office, session, make, board, months
+):
+    firm, last = make.voting_member(), str(today() + timedelta(days=150))
+    board.term_months, leaver = months, make.colleague(firm, "member")
+    seat = {"email": leaver.email, "organisation": firm.display_name, "ends_on": last}
+    office.fill("governance.appoint", seat, slug=board.slug)
+    role = session.scalars(select(Affiliation).filter_by(person_id=leaver.id)).one()
+    office.send("members.end_affiliation", slug=firm.slug, id=role.id)
+    page = office.get("governance.hand_on_seat", id=session.scalars(select(BodySeat.id)).one())
+    assert page.select_one("[name=ends_on]")["value"] == last

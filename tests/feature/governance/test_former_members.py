@@ -1,0 +1,70 @@
+"""A member that is excluded gets no new voice, and seats nobody new."""
+
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import select
+
+from portal.core import clock
+from portal.models import Affiliation, ConsultationResponse, OutgoingMail
+from tests.factories.members import today
+from tests.feature.governance.test_consultations import work
+
+pytestmark = pytest.mark.both_databases
+
+
+@pytest.fixture
+def firm(make):
+    return make.voting_member()
+
+
+@pytest.fixture
+def exclude(at, browser, make, firm):
+    def exclude_and_wait(days):
+        make.MembershipTerms(two_exclude=False)
+        browser.sign_in(make.staff("membership"))
+        decision = {"reason": "Price fixing.", "from_on": str(today())}
+        browser.fill("members.exclude", decision, slug=firm.slug)
+        at(clock.now() + timedelta(days=days))
+
+    return exclude_and_wait
+
+
+def subjects(session, person):
+    return session.scalars(select(OutgoingMail.subject).filter_by(recipient=person.email)).all()
+
+
+@pytest.mark.parametrize("is_excluded", [True, False])
+def test_an_unused_voice_ends_with_the_membership(
+    app, at, browser, session, make, firm, exclude, is_excluded
+):
+    boss, asked = make.colleague(firm), make.Consultation(audience="members")
+    make.ConsultationQuestion(consultation=asked)
+    session.commit()
+    work(app)
+    voice = session.scalars(select(ConsultationResponse)).one()
+    if is_excluded:
+        exclude(12)
+    else:
+        at(clock.now() + timedelta(days=12))
+    session.commit()
+    work(app)
+    assert any(each.startswith("Until") for each in subjects(session, boss)) is not is_excluded
+    browser.sign_in(boss)
+    status = 404 if is_excluded else 200
+    browser.get("governance.consultation", id=asked.id, expect=status)
+    browser.get("governance.consultation_response", id=voice.id, expect=status)
+
+
+def test_it_names_no_successor(browser, session, make, firm, exclude):
+    boss, leaver, new = (make.colleague(firm) for _each in range(3))
+    seat = make.BodySeat(body__kind="working_group", person=leaver, organisation=firm)
+    role = session.scalars(select(Affiliation).filter_by(person_id=leaver.id)).one()
+    browser.sign_in(boss)
+    browser.send("members.end_affiliation", slug=firm.slug, id=role.id)
+    assert "Name a successor" in browser.get("site.desk").text
+    exclude(3)
+    browser.sign_in(boss)
+    assert "Name a successor" not in browser.get("site.desk").text
+    page = browser.fill("governance.hand_on_seat", {"email": new.email}, id=seat.id, expect=409)
+    assert "Your membership has ended." in page.text
