@@ -43,6 +43,7 @@ from portal.programmes.workflow import REPORT
 MAKE = "reports.make"
 BACKWARDS = Sentence(N_("The last day must not come before the first."))
 TOO_LONG = Sentence(N_("Choose at most five years."))
+MERGED_SINCE = Sentence(N_("A company of this report was merged since it was made. Make it again."))
 NOT_COMPARED = Sentence(
     N_("Another report was handed over since this one was made. Make it again, so that it says what"
        " has changed.")
@@ -155,6 +156,7 @@ def hand_over(report: FunderReport, *, comment: str, actor: Actor, now: datetime
     lock(report)
     with db.session.no_autoflush:  # constraints hold only after all changes
         REPORT.make("hand_over", report, actor=actor, now=now)
+        require_unmerged(report)
         renew_comparison(report, now=now)
         report.comment = comment
         names = in_both_languages(report.programme)
@@ -164,13 +166,21 @@ def hand_over(report: FunderReport, *, comment: str, actor: Actor, now: datetime
     audit.record(ProgrammeAction.REPORT_HANDED_OVER, report.programme, actor=actor, now=now)
 
 
+def require_unmerged(report: FunderReport) -> None:
+    """Refuse a draft that counts a company which was merged since: other reports know it as one."""
+    sections = map(ReportSection.of, report.content["sections"])
+    counted = {id for section in sections for number in section.numbers for id in number.who}
+    merged_since = queries.merged_companies().keys() - report.content.get("merged", {})
+    if counted & merged_since:
+        raise Refused(MERGED_SINCE)
+
+
 def renew_comparison(report: FunderReport, *, now: datetime) -> None:
     """Compare a draft with a report that was handed over since; staff read any changes first."""
     last = queries.last_handed_over(report)
     if last and report.content.get("since") != str(last.id):
         comparison = compare_with_last(report, now=now)
-        merged_since = last.content.get("merged", {}).keys() - report.content.get("merged", {})
-        if comparison["changes"] or comparison["older_aid"] or merged_since:
+        if comparison["changes"] or comparison["older_aid"]:
             raise Refused(NOT_COMPARED)
         report.content = report.content | comparison
 

@@ -88,16 +88,16 @@ def test_a_merge_between_two_reports_does_not_give_a_newcomer_away(
     assert str(in_workbook(browser, year, figure)[0]).startswith("Not told")
 
 
-def test_a_draft_from_before_a_merge_is_made_again_when_a_later_report_knows_of_it(
-    app, browser, session, make, programme, places
+@pytest.mark.parametrize("is_counted", [True, False])
+def test_a_draft_is_made_again_when_one_of_its_companies_was_merged(
+    app, browser, session, make, programme, places, is_counted
 ):
-    final = {"comment": "", "is_final": "y"}
     year = made(app, browser, session, programme)
-    merge_organisations(app, session, make, make.Organisation(), places[0].organisation)
-    spring = made(app, browser, session, programme, to_on="2025-06-30")
-    browser.fill("programmes.funder_report", final, id=spring.id)
-    page = browser.fill("programmes.funder_report", final, id=year.id, expect=409)
-    assert "Make it again" in page.text
+    gone = places[0].organisation if is_counted else make.Organisation()
+    merge_organisations(app, session, make, make.Organisation(), gone)
+    final, status = {"comment": "", "is_final": "y"}, 409 if is_counted else 302
+    page = browser.fill("programmes.funder_report", final, id=year.id, expect=status)
+    assert ("was merged since it was made" in page.text) is is_counted
 
 
 def test_the_start_is_told_again_of_the_same_companies(
