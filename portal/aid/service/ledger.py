@@ -320,9 +320,11 @@ def take_back(
         return here
     if key and queries.is_taken_back(entry, cents, reason, on=today(now=now)):
         raise Mistake("reason", SAME_BACK)
-    left = entry.cents - queries.taken_back(entry)
+    left, amount_left = queries.left_over(entry)
     if not 0 < cents <= left:
         raise Refused(MORE_THAN_GIVEN)
+    if amount is None and cents == left:  # worked back from cents, the rest would be some øre off
+        amount = amount_left
     back = AidEntry(
         id=key, organisation_id=entry.organisation_id, scheme_id=entry.scheme_id,
         kind=AidKind.REVERSED, granted_on=entry.granted_on, cents=-cents,

@@ -160,8 +160,11 @@ def decline(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
     end(delegate, "decline", action, letters_to=letters.withdrawal_letters, actor=actor, now=now)
 
 
-def withdraw(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
+def withdraw(delegate: Delegate, *, seen: str = "", actor: Actor, now: datetime) -> None:
     """Withdraw a registration; a place that it held goes to the next at once."""
+    if seen:
+        lock_event_of(delegate)
+        require_holder(delegate, seen)
     action = DelegateAction.WITHDRAWN_BY_LINK if actor is PORTAL else DelegateAction.WITHDRAWN
     end(delegate, "withdraw", action, letters_to=letters.withdrawal_letters, actor=actor, now=now)
 
@@ -288,8 +291,7 @@ def correct(
     """Mend a name, a number, a title or the purchase reference of the holder who was `seen`."""
     lock_event_of(delegate)
     require_right(delegate, policy.speaks_for, actor=actor, now=now)
-    if seen and seen != short_hash(delegate.email):
-        raise Refused(OTHER_HOLDER)
+    require_holder(delegate, seen)
     registrations.check_name(name, field="name")
     if delegate.state not in ACTIVE_STATES:
         raise Refused(HAS_ENDED)
@@ -299,6 +301,12 @@ def correct(
     delegate.name, delegate.phone, delegate.title = " ".join(name.split()), phone, title
     delegate.updated_at = now
     record_action(DelegateAction.CORRECTED, delegate, actor=actor, now=now)
+
+
+def require_holder(delegate: Delegate, seen: str) -> None:
+    """Refuse what was meant for somebody whose place has been given to another since."""
+    if seen and seen != short_hash(delegate.email):
+        raise Refused(OTHER_HOLDER)
 
 
 def correct_reference(registration: Registration, reference: str) -> None:

@@ -8,7 +8,7 @@ from uuid import UUID
 
 from sqlalchemy import ColumnElement, literal, select
 
-from portal.aid.queries.ledger import counted_with, entries_about, left_over, survivor_of
+from portal.aid.queries.ledger import counted_with, entries_about, survivor_of, taken_back
 from portal.aid.service import ledger
 from portal.aid.service.ceilings import require_room
 from portal.aid.service.ledger import AidWords
@@ -160,6 +160,6 @@ def take_back(
         return
     for entry in entries_about(delegate):
         ledger.lock_scheme(entry.scheme)  # staff may be taking back a part
-        cents, amount = left_over(entry) if entry.kind is AidKind.GRANTED else (0, 0)
-        if cents:
-            ledger.take_back(entry, cents, amount=amount, reason=in_both(why), actor=actor, now=now)
+        remaining = entry.cents - taken_back(entry) if entry.kind is AidKind.GRANTED else 0
+        if remaining:
+            ledger.take_back(entry, remaining, reason=in_both(why), actor=actor, now=now)

@@ -40,6 +40,7 @@ from portal.models import ACTIVE_STATES, PORTAL, Delegate, DelegateState, Event,
 from portal.platform import audit as audit_trail
 from portal.platform.language import localized_text
 from portal.platform.paging import PageOfRows
+from portal.platform.versions import short_hash
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.exports import PhoneNumber, download
 from portal.web.flashes import warn_of_unreached
@@ -59,6 +60,7 @@ def delegate(delegate: Delegate) -> ResponseReturnValue:
     return render_template(
         "events/delegates/delegate.html",
         delegate=delegate,
+        holder=short_hash(delegate.email),
         event=delegate.event,
         **where_it_stands(delegate, now=now),
         over=rules.not_held(delegate.event, now=now),
@@ -134,7 +136,8 @@ def decline(delegate: Delegate) -> ResponseReturnValue:
 @allows(policy.speaks_for, on=queries.delegate)
 def withdraw(delegate: Delegate) -> ResponseReturnValue:
     """Withdraw a registration; a place that it held goes to the next at once."""
-    service.withdraw(delegate, actor=current_actor(), now=request_time())
+    seen = request.form.get("seen", "")
+    service.withdraw(delegate, seen=seen, actor=current_actor(), now=request_time())
     return redirect_with_message(
         delegate.id, _("Withdrawn. A place that was held is free for others.")
     )

@@ -1,5 +1,6 @@
 """A page or a letter for somebody who does not hold a place any more."""
 
+import pytest
 from sqlalchemy import select
 
 from portal.events.jobs import notify_delegates
@@ -7,16 +8,22 @@ from portal.models import Affiliation, OutgoingMail
 from tests.support.browser import data_to_submit
 
 
-def test_an_older_page_does_not_give_the_substitute_the_former_name(browser, make):
+@pytest.mark.parametrize(
+    ("page", "form", "deed"),
+    [("correct", "main form", "correct"), ("delegate", "form[action$='/withdraw']", "withdraw")],
+)
+def test_an_older_page_neither_renames_nor_withdraws_the_substitute(
+    browser, make, page, form, deed
+):
     firm = make.Organisation()
     place = make.delegate(make.ticket(make.Event(), 9), organisation=firm, name="Ola Vik")
     browser.sign_in(make.colleague(firm))
-    opened = data_to_submit(browser.get("events.correct", id=place.id).select_one("main form"))
+    opened = data_to_submit(browser.get(f"events.{page}", id=place.id).select_one(form))
     liv = {"who": "", "name": "Liv Dal", "email": "liv@example.org"}
     browser.fill("events.substitute", liv, id=place.id)
-    page = browser.send("events.correct", opened | {"phone": "99887766"}, id=place.id, expect=409)
-    assert "given to somebody else" in page.text
-    assert (place.name, place.phone) == ("Liv Dal", "")
+    refusal = browser.send(f"events.{deed}", opened, id=place.id, expect=409)
+    assert "given to somebody else" in refusal.text
+    assert (place.name, place.state) == ("Liv Dal", "confirmed")
 
 
 def test_who_left_the_company_is_not_sent_to_a_closed_page_by_a_cancellation(
