@@ -1,6 +1,6 @@
 """What the strategy and its consultations keep about people."""
 
-from sqlalchemy import ColumnElement, case, or_, select
+from sqlalchemy import ColumnElement, case, exists, or_, select
 
 from portal.core.wording import N_
 from portal.models import (
@@ -8,6 +8,7 @@ from portal.models import (
     ConsultationAnswer,
     ConsultationResponse,
     ConsultationState,
+    Person,
     Strategy,
     StrategyAction,
     StrategyAim,
@@ -23,12 +24,17 @@ OUTCOME = case((Consultation.state == ConsultationState.ANSWERED, ConsultationAn
 
 
 def are_written_by(subject: DataSubject) -> ColumnElement[bool]:
-    """Return the condition for answers that somebody gave, for themselves or an organisation."""
+    """Return the condition for answers that somebody gave, for themselves or an organisation.
+
+    Of an account that was merged only those with a name: a merge must not show who said what.
+    """
+    is_merged = exists().where(Person.id == subject.id, Person.merged_into_id.is_not(None))
     responses = select(ConsultationResponse.id).where(
         or_(
             ConsultationResponse.person_id == subject.id,
             ConsultationResponse.author_id == subject.id,
-        )
+        ),
+        or_(ConsultationResponse.named, ~is_merged),
     )
     return ConsultationAnswer.response_id.in_(responses)
 

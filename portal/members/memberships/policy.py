@@ -27,7 +27,7 @@ def changes_two_person_rule(actor: Actor, _cluster: Cluster) -> bool:
 
 def records_use(actor: Actor, membership: Membership) -> bool:
     """Membership staff, but not for an organisation of their own."""
-    return policy.membership_staff(actor) and not actor.belongs_to(membership.organisation_id)
+    return policy.membership_staff(actor) and not actor.is_own(membership.organisation_id)
 
 
 def takes_back(actor: Actor, use: BenefitUse) -> bool:
@@ -62,7 +62,7 @@ def answers_tier_request(actor: Actor, row: TierRequest) -> bool:
 
 def proposes_exclusion(actor: Actor, membership: Membership) -> bool:
     """Membership staff, but not from an organisation of their own."""
-    return policy.membership_staff(actor) and not actor.belongs_to(membership.organisation_id)
+    return policy.membership_staff(actor) and not actor.is_own(membership.organisation_id)
 
 
 def decides_exclusion(actor: Actor, exclusion: Exclusion) -> bool:
@@ -97,7 +97,7 @@ def speaks_for_applicant(actor: Actor, row: MembershipApplication) -> bool:
 
 def handles_application(actor: Actor, row: MembershipApplication) -> bool:
     """Staff who look after membership, but nobody who belongs to the organisation."""
-    return membership_staff(actor) and not actor.belongs_to(row.organisation_id)
+    return membership_staff(actor) and not actor.is_own(row.organisation_id)
 
 
 def continues_application(actor: Actor, row: MembershipApplication) -> bool:
@@ -122,7 +122,7 @@ def manages_price(actor: Actor, _price: TierPrice) -> bool:
 
 def changes_membership(actor: Actor, membership: Membership) -> bool:
     """Membership staff, but not for an organisation of their own."""
-    return membership_staff(actor) and not actor.belongs_to(membership.organisation_id)
+    return membership_staff(actor) and not actor.is_own(membership.organisation_id)
 
 
 def changes_invoices(actor: Actor, membership: Membership) -> bool:

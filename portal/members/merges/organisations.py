@@ -31,6 +31,7 @@ from portal.models import (
     Delegate,
     EndReason,
     Event,
+    FigureRequest,
     InitiativeContract,
     InitiativePartner,
     Invitation,
@@ -141,6 +142,7 @@ def absorb(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now
     roles.end_roles(survivor, duplicate, actor=actor, now=now)
     roles.lapse_requests(survivor, duplicate, actor=actor, now=now)
     revoke_invitations(duplicate, actor=actor, now=now)
+    revoke_figure_links(duplicate)
     if ending := membership_ending(survivor, duplicate, now=now):
         membership, day = ending
         end_membership(membership, day, reason=EndReason.MERGED, actor=actor, now=now)
@@ -171,6 +173,14 @@ def revoke_invitations(duplicate: Organisation, *, actor: Actor, now: datetime) 
     for invitation in db.session.scalars(invited).all():
         INVITATION.make("lapse", invitation, actor=actor, now=now)
         invitation.answered_at = now
+
+
+def revoke_figure_links(duplicate: Organisation) -> None:
+    """Void the links for figures that it passed on: they would show those of the survivor."""
+    passed_on = update(FigureRequest).where(
+        FigureRequest.organisation_id == duplicate.id, FigureRequest.contact_email != ""
+    )
+    db.session.execute(passed_on.values(contact_email=""))
 
 
 def latest_memberships(*both: Organisation, day: date) -> list[Membership]:
@@ -365,11 +375,9 @@ def find_outcome(event: Event, survivor: Organisation, duplicate: Organisation) 
 
 
 def is_personal(registration: Registration) -> bool:
-    """Tell whether a registration has a note, or is a colleague's own: others must not read it."""
-    if registration.note:
-        return True
-    people = {delegate.person_id for delegate in registration.delegates}
-    return not registration.coordinates_still and registration.registered_by_id in people
+    """Tell whether a registration has a note, or the own place of whoever made it."""
+    people = {delegate.person_id for delegate in registration.delegates} - {None}
+    return bool(registration.note) or registration.registered_by_id in people
 
 
 def fits_maximum(event: Event, survivor: Organisation, duplicate: Organisation) -> bool:

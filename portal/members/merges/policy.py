@@ -11,7 +11,7 @@ def proposes_person(actor: Actor, person: Person) -> bool:
 
 def proposes_organisation(actor: Actor, organisation: Organisation) -> bool:
     """Membership staff, for an organisation that they do not belong to."""
-    return membership_staff(actor) and not actor.belongs_to(organisation.id)
+    return membership_staff(actor) and not actor.is_own(organisation.id)
 
 
 def concerns(actor: Actor, row: MergeRecord) -> bool:

@@ -1,10 +1,11 @@
 """Roles after a merge: none is inherited, and who had one asks to join."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, nullcontext
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import or_, select
+from sqlalchemy import or_, select, update
 from sqlalchemy.orm import joinedload
 
 from portal.extensions import db
@@ -12,7 +13,15 @@ from portal.members.organisations.service import affiliations
 from portal.members.organisations.service.join_requests import announce_request, has_open_request
 from portal.members.organisations.service.successions import COVERS
 from portal.members.organisations.workflow import REQUEST
-from portal.models import Actor, Affiliation, JoinRequest, Person, RequestState
+from portal.models import (
+    Actor,
+    Affiliation,
+    JoinRequest,
+    Milestone,
+    Participation,
+    Person,
+    RequestState,
+)
 from portal.models.members.merges import Mergeable
 from portal.platform.organisations import MERGE_REASON
 
@@ -41,16 +50,35 @@ def end_roles(survivor: Mergeable, duplicate: Mergeable, *, actor: Actor, now: d
         person, organisation_id = pair_after(row, survivor)
         own = affiliations.live_affiliation(person.id, organisation_id)
         covered = organisation_id == survivor.id or (own and row.role in COVERS[own.role])
-        affiliations.part(
-            row,
-            actor=actor,
-            now=now,
-            reason=MERGE_REASON,
-            succeeds=not covered,
-            watched=person is survivor,
-        )
+        with tasks_kept(row, by=person) if own else nullcontext():
+            affiliations.part(
+                row,
+                actor=actor,
+                now=now,
+                reason=MERGE_REASON,
+                succeeds=not covered,
+                watched=person is survivor,
+            )
         if own is None:
             ask_to_join(person, organisation_id, writes=person is survivor, now=now)
+
+
+@contextmanager
+def tasks_kept(role: Affiliation, *, by: Person) -> Iterator[None]:
+    """Give back what the end of a role releases in cohorts: its holder is in the company still."""
+    places = select(Participation.id).where(Participation.organisation_id == role.organisation_id)
+    owned = select(Milestone.id).where(
+        Milestone.participation_id.in_(places), Milestone.owner_id == role.person_id
+    )
+    place_ids = db.session.scalars(places.filter_by(responsible_id=role.person_id)).all()
+    milestone_ids = db.session.scalars(owned).all()
+    yield
+    db.session.execute(
+        update(Participation).where(Participation.id.in_(place_ids)).values(responsible_id=by.id)
+    )
+    db.session.execute(
+        update(Milestone).where(Milestone.id.in_(milestone_ids)).values(owner_id=by.id)
+    )
 
 
 def ask_to_join(person: Person, organisation_id: UUID, *, writes: bool, now: datetime) -> None:

@@ -24,7 +24,7 @@ def manages_domain(actor: Actor, row: OrganisationDomain) -> bool:
 
 def verifies_domain(actor: Actor, row: OrganisationDomain) -> bool:
     """Membership staff, for organisations that they do not belong to."""
-    return policy.membership_staff(actor) and not actor.belongs_to(row.organisation_id)
+    return policy.membership_staff(actor) and not actor.is_own(row.organisation_id)
 
 
 def edits_organisation(actor: Actor, organisation: Organisation) -> bool:
@@ -34,17 +34,17 @@ def edits_organisation(actor: Actor, organisation: Organisation) -> bool:
 
 def checks_identity(actor: Actor, organisation: Organisation) -> bool:
     """Membership staff, for an organisation that they do not belong to."""
-    return membership_staff(actor) and not actor.belongs_to(organisation.id)
+    return membership_staff(actor) and not actor.is_own(organisation.id)
 
 
 def compares_with_register(actor: Actor, row: CompanyRecord) -> bool:
     """Membership staff, for an organisation that they do not belong to."""
-    return membership_staff(actor) and not actor.belongs_to(row.organisation_id)
+    return membership_staff(actor) and not actor.is_own(row.organisation_id)
 
 
 def answers_proposal(actor: Actor, row: OrganisationProposal) -> bool:
     """Membership staff, for an organisation that they do not belong to."""
-    return membership_staff(actor) and not actor.belongs_to(row.organisation_id)
+    return membership_staff(actor) and not actor.is_own(row.organisation_id)
 
 
 def withdraws_proposal(actor: Actor, row: OrganisationProposal) -> bool:
@@ -59,7 +59,7 @@ def sees_people(actor: Actor, organisation: Organisation) -> bool:
 
 def reads_notes(actor: Actor, organisation: Organisation) -> bool:
     """Staff in any role, but not about an organisation that they belong to."""
-    return actor.is_staff_of_any and not actor.belongs_to(organisation.id)
+    return actor.is_staff_of_any and not actor.is_own(organisation.id)
 
 
 def corrects_note(actor: Actor, note: ContactNote) -> bool:
@@ -79,7 +79,7 @@ def confirms_organisation(actor: Actor, organisation: Organisation) -> bool:
 
 def manages_membership(actor: Actor, organisation: Organisation) -> bool:
     """Membership staff, but not for an organisation of their own."""
-    return membership_staff(actor) and not actor.belongs_to(organisation.id)
+    return membership_staff(actor) and not actor.is_own(organisation.id)
 
 
 def changes_affiliation(actor: Actor, affiliation: Affiliation) -> bool:

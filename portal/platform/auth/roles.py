@@ -35,9 +35,11 @@ from portal.models import (
     BodySeat,
     CallStage,
     InitiativePerson,
+    JoinRequest,
     Membership,
     Mentor,
     Organisation,
+    RequestState,
     ResultRow,
     Reviewer,
     ReviewerState,
@@ -51,6 +53,7 @@ from portal.models import (
 from portal.models.members.membership import counts_now
 from portal.platform import cluster
 from portal.platform.database import read_columns
+from portal.platform.organisations import MERGE_REASON
 from portal.platform.unions import select_together
 
 PERSON: BindParameter[UUID] = bindparam("person_id", type_=Affiliation.person_id.type)
@@ -160,7 +163,8 @@ def select_grants() -> CompoundSelect[*tuple[Any, ...]]:
         ~helps_here(PERSON, now=NOW),
     )
     parts = {"staff": staff, "seat": seats, "assembly": assembly, "expert": expert}
-    return select_together({"affiliation": AFFILIATIONS, "merged": MERGED, **parts})
+    own = {"affiliation": AFFILIATIONS, "merged": MERGED, "merging": MERGING}
+    return select_together(own | parts)
 
 
 AFFILIATIONS = (
@@ -184,6 +188,18 @@ MERGED = (
     .join(Affiliation, Affiliation.organisation_id == Organisation.merged_into_id)
     .where(Affiliation.person_id == PERSON, *in_force(Affiliation, now=NOW))
 )
+#: Where a merge ended somebody's role, and they wait to join the organisation that was kept.
+MERGING = (
+    select(Organisation.id)
+    .join_from(Affiliation, JoinRequest, JoinRequest.organisation_id == Affiliation.organisation_id)
+    .join(
+        Organisation,
+        (Organisation.id == Affiliation.organisation_id)
+        | (Organisation.merged_into_id == Affiliation.organisation_id),
+    )
+    .where(Affiliation.person_id == PERSON, Affiliation.reason == MERGE_REASON)
+    .where(JoinRequest.person_id == PERSON, JoinRequest.state == RequestState.OPEN)
+)
 GRANTS = select_grants()
 
 
@@ -204,8 +220,8 @@ def read_roles(person_id: UUID, *, now: datetime) -> Roles:
             SeatHeld(body_id=row.body_id, kind=row.kind, role=row.seat, votes=row.votes)
             for row in seats
         ),
-        merged_ids=tuple(row.id for row in rows if row.part == "merged"),
-        expert=bool(rows) and not (grants or seats or affiliations),
+        merged_ids=tuple(row.id for row in rows if row.part in {"merged", "merging"}),
+        expert=any(row.part == "expert" for row in rows) and not (grants or seats or affiliations),
         factor_since=min(since, default=None),
     )
 
