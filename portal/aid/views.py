@@ -76,7 +76,7 @@ def index() -> ResponseReturnValue:
         "aid/index.html",
         page=accounts.to_register(request.args.get("mark")),
         links=accounts.links_to_judge(),
-        unknown=waiting.unknown_histories(now=request_time()),
+        unknown=waiting.unknown_histories(actor=current_actor(), now=request_time()),
         places=accounts.places_to_value(today=on),
         schemes=queries.all_schemes(),
         lacks_rate=accounts.lacks_rate(on),

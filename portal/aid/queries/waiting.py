@@ -90,7 +90,7 @@ def waiting_for_team(
     return db.session.execute(query).one()
 
 
-def unknown_histories(*, now: datetime) -> Sequence[Organisation]:
+def unknown_histories(*, actor: Actor, now: datetime) -> Sequence[Organisation]:
     """Return the organisations, linked ones included, whose earlier aid must still be confirmed."""
     to_sign = (
         select(Participation.organisation_id)
@@ -98,20 +98,23 @@ def unknown_histories(*, now: datetime) -> Sequence[Organisation]:
         .where(awaits_signature(), cast(Agreement.support, String) != "[]")
     )
     with_hold = select(AidHold.organisation_id)
-    kinds = with_hold, to_sign, asking_for_help(), next_in_line(), waiting_at_events(now=now)
+    kinds = with_hold, to_sign, asking_for_help(), next_in_line(actor), waiting_at_events(now=now)
     waiting = or_(*(Organisation.id.in_(each) for each in kinds))
     ids = db.session.scalars(select(Organisation.id).where(waiting)).all()
     return ledger.without_history(ledger.counted_with(*ids, on=cluster.today(now=now)))[:LINES]
 
 
-def next_in_line() -> Select[UUID]:
-    """Select who may soon be offered a place that brings aid: by a decision, or from the list."""
+def next_in_line(actor: Actor) -> Select[UUID]:
+    """Select who may soon be offered a place that brings aid: by a decision, or from the list.
+
+    Nobody learns here what is prepared about their own company.
+    """
     brings_aid = select(Agreement.cohort_id).where(cast(Agreement.support, String) != "[]")
     to_be_offered = exists().where(
         ApplicationDecision.application_id == Application.id,
         ApplicationDecision.state.in_(PENDING_DECISIONS),
         ApplicationDecision.outcome == Outcome.OFFER,
-    )
+    ) & actor.is_outside(Application.organisation_id)
     waits = Application.state == ApplicationState.WAITLISTED
     query = select(Application.organisation_id).join(Application.call)
     return query.where(Call.cohort_id.in_(brings_aid), or_(waits, to_be_offered))

@@ -17,12 +17,16 @@ from portal.programmes.rules import decisions as rules
 from portal.programmes.service import decisions as service
 from portal.programmes.service.decisions import Check, DecisionWords
 from portal.web.forms.fields import Between, MaxLength, Prose, Trimmed, WholeField
-from portal.web.forms.form import BlankForm, EditedVersion, Form
+from portal.web.forms.form import BlankForm, EditedVersion, Form, SeenFingerprint
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.words import WordField, choices
 
 NOTE = MaxLength(300)
 TEXT = MaxLength(4000)
+ANOTHER_DECISION = _(
+    "A decision was published or taken back since you opened this page. Look at the application"
+    " before you save."
+)
 
 
 class ChecklistForm(Form):
@@ -108,6 +112,8 @@ class DecisionForm(ReasonInBothLanguages):
         description=_("Stays with the team."),
         validators=[TEXT],
     )
+    #: How many earlier decisions there were: each new one begins at the same version.
+    seen = SeenFingerprint()
 
     @classmethod
     def about(cls, application: Application) -> Self:
@@ -119,7 +125,13 @@ class DecisionForm(ReasonInBothLanguages):
         form.outcome.choices = choices(outcomes)
         if form.edited_version.data is None:
             form.edited_version.data = decision.version if decision else 0
+        form.seen.current = str(sum(each is not decision for each in application.decisions))
         return form
+
+    def validate_seen(self, field: SeenFingerprint) -> None:
+        """Ask once more where the form was opened for another decision."""
+        if field.data and field.data != field.current:
+            raise ValidationError(ANOTHER_DECISION)
 
     def read(self) -> None:
         """Ask for feedback where the applicant is owed some."""

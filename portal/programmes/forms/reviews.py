@@ -23,13 +23,15 @@ from portal.models import (
     RubricCriterion,
 )
 from portal.platform.language import localized_text, translate_sentence
+from portal.platform.versions import short_hash
 from portal.programmes.queries.reviews import ties_named, trades
+from portal.programmes.rules.reviews import revision_to_read
 from portal.programmes.service.conflicts import ConflictDetails
 from portal.programmes.service.reviewers import Commitment
 from portal.programmes.service.reviews import Opinion, ScoreInput, find_missing, saved_answers
 from portal.web.forms.choices import as_id
 from portal.web.forms.fields import Between, MaxLength, Prose, Trimmed, WholeField
-from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.form import BlankForm, Edited, Form, SeenFingerprint
 from portal.web.forms.words import choices
 
 TEXT = MaxLength(4000)
@@ -43,6 +45,10 @@ NEEDED = {
     CommentRule.ALWAYS: _("Write it whatever number you give."),
 }
 SHARED = _("The applicant reads it, without your name, once a decision is published.")
+OTHER_TERMS = _(
+    "The answers, or which of your reasons the applicant reads, have changed since you opened this"
+    " page. Read it again, then save."
+)
 
 
 class AcceptForm(Form):
@@ -156,6 +162,8 @@ class ReviewForm(Edited, Form):
         validators=[TEXT],
     )
     finished = BooleanField(_("My review is finished"))
+    #: Which answers the page showed, and which reasons it said that the applicant reads.
+    seen = SeenFingerprint()
 
     @classmethod
     def about(cls, review: Review) -> Self:
@@ -167,7 +175,14 @@ class ReviewForm(Edited, Form):
         form: Self = type(cls.__name__, (cls,), fields)(data=saved_answers(review))
         if form.edited_version.data is None:
             form.edited_version.data = review.version
+        shared = [each.id for each in review.stage.criteria if each.shared]
+        form.seen.current = short_hash(revision_to_read(review).id, *shared)
         return form
+
+    def validate_seen(self, field: SeenFingerprint) -> None:
+        """Let nobody hand in a review on other terms than those that they read."""
+        if (self.finished.data or self.is_in) and field.data and field.data != field.current:
+            raise ValidationError(OTHER_TERMS)
 
     def read(self) -> None:
         """Say at each field what a finished review lacks, all at once."""

@@ -37,6 +37,7 @@ from portal.programmes.rules import offers as rules
 from portal.programmes.service import support
 from portal.programmes.service.cohort_sessions import calendars_follow
 from portal.programmes.service.cohorts import end_other_waits
+from portal.programmes.service.results import drop_barred_score
 from portal.programmes.workflow import APPLICATION, OFFER
 
 NO_AGREEMENT = Sentence(
@@ -237,6 +238,7 @@ def take_back(
     record_for_applicant(
         ApplicationAction.OFFER_REVOKED, offer, step, note=reason, actor=actor, now=now
     )
+    drop_barred_score(application, actor=actor, now=now)
     people = applicants_to_notify(application, now=now)
     mail.queue(*letters.taken_back(offer, people))
 

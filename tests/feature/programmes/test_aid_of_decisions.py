@@ -4,7 +4,15 @@ import pytest
 from sqlalchemy import delete, select
 
 from portal.core import clock
-from portal.models import AidScheme, ApplicationState, Cohort, DecisionState, ExchangeRate, Offer
+from portal.models import (
+    AidHistory,
+    AidScheme,
+    ApplicationState,
+    Cohort,
+    DecisionState,
+    ExchangeRate,
+    Offer,
+)
 from tests.support.statements import recorded_statements
 
 BASES = ("small", "advice", "training")
@@ -90,3 +98,13 @@ def test_an_agreement_is_read_with_few_statements_on_any_number_of_legal_bases(
         page = browser.get("programmes.sign_agreement", id=place.id)
     assert not page.select("main .banner")
     assert len(statements) <= 12
+
+
+def test_the_page_of_aid_tells_nobody_of_an_offer_prepared_for_their_own_company(
+    browser, session, make, approved
+):
+    session.execute(delete(AidHistory))
+    own, other = (each.organisation for each in approved)
+    browser.sign_in(make.Affiliation(person=make.staff("programmes"), organisation=own).person)
+    page = browser.get("aid.index").main.text
+    assert (own.display_name in page, other.display_name in page) == (False, True)

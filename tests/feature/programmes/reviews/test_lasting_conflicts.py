@@ -221,3 +221,18 @@ def test_the_norwegian_error_on_ties_names_a_choice_that_is_offered(browser, mak
     page = browser.fill("programmes.ties", {}, expect=422, id=case.review.id).main.text
     assert "Ingen: Jeg kan vurdere" in page
     assert "«Ingen» går fint" in page
+
+
+def test_an_agreed_score_of_a_barred_colleague_goes_when_the_offer_is_taken_back(
+    browser, session, make, team, read, decide
+):
+    application = read("Alfa", 40.0, 30.0)[0].application
+    make.Agreement(cohort_id=application.call.cohort_id, number=9)
+    browser.sign_in(team)
+    own = give(browser, session, application, make.Reviewer(stage=read.stage, person=team))
+    browser.fill("programmes.agree_on_score", {"agreed": "95", "reason": "Fine"}, id=application.id)
+    browser.fill("programmes.ties", {"kind": "family", "note": "My brother"}, id=own.id)
+    decide(application, "offer")
+    browser.press("programmes.reviewers", "May not read it", id=read.stage.id)
+    browser.fill("programmes.take_back_offer", {"reason": "A conflict."}, id=application.id)
+    assert session.scalars(select(StageResult.score)).one() == 35
