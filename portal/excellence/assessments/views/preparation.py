@@ -50,7 +50,7 @@ def assessment(assessment: Assessment) -> ResponseReturnValue:
     """Show how far an assessment is, and what comes next."""
     if assessment.predates_portal:
         return earlier_assessment_page(assessment)
-    now, experts = request_time(), queries.experts(assessment)
+    now = request_time()
     tasks, starts_at = queries.tasks_with_advice(assessment), assessment.visit_starts_at
     return render_template(
         "excellence/assessments/assessment.html",
@@ -59,10 +59,7 @@ def assessment(assessment: Assessment) -> ResponseReturnValue:
         tasks=[task for task in tasks if task.assessment_id == assessment.id],
         recommended=[task for task in tasks if task.assessment_id != assessment.id],
         left_documents=queries.documents(assessment) if rules.was_dropped(assessment) else (),
-        experts=experts,
-        with_role=queries.people_with_role((each.person for each in experts), now=now),
-        expert_questions=packs.expert_questions(assessment) if experts else (),
-        expert_scores=packs.scores_when_given_up(assessment),
+        **experts_context(assessment),
         visit=rules.visit_days(assessment),
         newer=queries.newer_official_set(assessment, rules.own_day(now)),
         unready=rules.not_freezable(assessment, now=now),
@@ -70,6 +67,17 @@ def assessment(assessment: Assessment) -> ResponseReturnValue:
         stays_frozen=rules.not_reopenable(assessment, now=now),
         freeze_by=starts_at and rules.last_day_to_freeze(starts_at),
     )
+
+
+def experts_context(assessment: Assessment) -> dict[str, object]:
+    """Return what the page of an assessment shows of its experts."""
+    experts, now = queries.experts(assessment), request_time()
+    return {
+        "experts": experts,
+        "with_role": queries.people_with_role((each.person for each in experts), now=now),
+        "expert_questions": packs.expert_questions(assessment) if experts else (),
+        "expert_scores": packs.scores_when_given_up(assessment),
+    }
 
 
 def earlier_assessment_page(assessment: Assessment) -> ResponseReturnValue:
