@@ -130,8 +130,7 @@ def test_a_letter_with_a_long_link_fits_a_phone(app, chrome):
 def test_names_that_are_one_long_word_fit_a_phone(db_session, make, credentials, visitor):
     word = "Havbruksteknologiutviklingsselskapssamarbeidet"
     db_session.scalars(select(Cluster)).one().name = word
-    organisation = make.Organisation(display_name=word)
-    make.Membership(organisation=organisation)
+    organisation = make.voting_member(display_name=word)
     person = make.colleague(organisation, name=word, email=EMAIL, **credentials)
     initiative = make.InitiativePerson(person=person, listed=True).initiative
     asked = make.ConsultationResponse(organisation=organisation).consultation
