@@ -173,11 +173,6 @@ def not_preparing(assessment: Assessment) -> Sentence | None:
     return None if assessment.state is AssessmentState.PREPARING else FROZEN
 
 
-def was_dropped(assessment: Assessment) -> bool:
-    """Tell whether an assessment was given up without frozen evidence to look things up in."""
-    return assessment.state is AssessmentState.GIVEN_UP and assessment.frozen_at is None
-
-
 def gets_letters(expert: AssessmentExpert) -> bool:
     """Tell whether an expert is written to: their part goes on, and their account is in use."""
     return expert.ended_at is None and expert.person.state is PersonState.ACTIVE

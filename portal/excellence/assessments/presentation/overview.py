@@ -11,6 +11,7 @@ from portal.excellence.indicators.presentation import group_name
 from portal.excellence.indicators.rules import awaits_minimum, misses_minimum
 from portal.models import (
     Assessment,
+    AssessmentDocument,
     AssessmentScore,
     Indicator,
     IndicatorReading,
@@ -26,6 +27,7 @@ class AnsweredQuestion:
     indicator: Indicator
     reading: IndicatorReading | None
     documents: int
+    own_documents: Sequence[AssessmentDocument] = ()
 
     @property
     def has_evidence(self) -> bool:
@@ -89,7 +91,8 @@ def overview_of(assessment: Assessment) -> Overview:
     """Read how far an assessment is: four statements."""
     scores = queries.scores(assessment)
     readings = queries.newest_readings([score.indicator for score in scores])
-    own = queries.count_documents(assessment)
+    documents = queries.documents(assessment)
+    own = Counter(each.indicator_id for each in documents)
     frozen = assessment.frozen_at is not None  # what was filed then is among the own ones
     filed = () if frozen else queries.enclosed_documents([score.indicator for score in scores])
     by_code = Counter(document.code for document, _file in filed)
@@ -99,6 +102,7 @@ def overview_of(assessment: Assessment) -> Overview:
             indicator=score.indicator,
             reading=readings.get(score.indicator.calculation),
             documents=own[score.indicator_id] + by_code[score.indicator.code],
+            own_documents=[each for each in documents if each.indicator_id == score.indicator_id],
         )
         for score in scores
     ]

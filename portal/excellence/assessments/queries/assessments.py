@@ -1,12 +1,11 @@
 """Assessments as the office looks them up: what is asked, what is said of it, who does what."""
 
-from collections import Counter
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import exists, func, or_, select
-from sqlalchemy.orm import contains_eager, defer, joinedload
+from sqlalchemy import ColumnElement, exists, func, or_, select
+from sqlalchemy.orm import Mapped, contains_eager, defer, joinedload
 
 from portal.core.errors import present
 from portal.excellence.assessments.rules import own_day
@@ -173,12 +172,6 @@ def documents(assessment: Assessment, *of: UUID) -> Sequence[AssessmentDocument]
     return db.session.scalars(whole.order_by(AssessmentDocument.id).limit(MOST)).all()
 
 
-def count_documents(assessment: Assessment) -> Counter[UUID]:
-    """Count the documents of an assessment by indicator."""
-    query = select(AssessmentDocument.indicator_id).filter_by(assessment_id=assessment.id)
-    return Counter(db.session.scalars(query.limit(MOST)))
-
-
 def document(id: UUID, *, actor: Actor) -> AssessmentDocument:
     """Return a document of an assessment that somebody may see. Raises Missing otherwise."""
     visible_ids = Assessment.visible_to(actor, now=request_time()).with_only_columns(Assessment.id)
@@ -243,22 +236,29 @@ def experts(assessment: Assessment) -> Sequence[AssessmentExpert]:
     return db.session.scalars(whole.order_by(AssessmentExpert.id).limit(MOST)).all()
 
 
-def people_with_role(people: Iterable[Person], *, now: datetime) -> Collection[UUID]:
-    """Return those of some people who have a role in the cluster: no evidence opens for them."""
-    sits = select(BodySeat.id).join(BodySeat.body).where(BodySeat.person_id == Person.id)
-    has_one = or_(
-        exists().where(Affiliation.person_id == Person.id, *in_force(Affiliation, now=now)),
-        exists().where(StaffGrant.person_id == Person.id, *in_force(StaffGrant, now=now)),
-        sits.where(Body.dissolved_on.is_(None), *seat_counts(now=now)).exists(),
-        helps_here(Person.id, now=now),
+def experts_with_roles(assessment: Assessment, *, now: datetime) -> Mapping[AssessmentExpert, bool]:
+    """Return the same experts, each with whether they have a role in the cluster now."""
+    query = select(AssessmentExpert, holds_role(AssessmentExpert.person_id, now=now))
+    whole = query.where(AssessmentExpert.assessment_id == assessment.id).options(
+        joinedload(AssessmentExpert.person)
     )
-    ids = [person.id for person in people]
-    return set(db.session.scalars(select(Person.id).where(Person.id.in_(ids), has_one)))
+    return dict(db.session.execute(whole.order_by(AssessmentExpert.id).limit(MOST)).all())
 
 
 def has_role(person: Person, *, now: datetime) -> bool:
-    """Tell the same of one person."""
-    return bool(people_with_role([person], now=now))
+    """Tell whether somebody has a role in the cluster: then no evidence opens for them."""
+    return bool(db.session.scalar(select(holds_role(person.id, now=now))))
+
+
+def holds_role(person_id: UUID | Mapped[UUID], *, now: datetime) -> ColumnElement[bool]:
+    """Return what is true of somebody with a company, a staff role or a seat, or who helps here."""
+    sits = select(BodySeat.id).join(BodySeat.body).where(BodySeat.person_id == person_id)
+    return or_(
+        exists().where(Affiliation.person_id == person_id, *in_force(Affiliation, now=now)),
+        exists().where(StaffGrant.person_id == person_id, *in_force(StaffGrant, now=now)),
+        sits.where(Body.dissolved_on.is_(None), *seat_counts(now=now)).exists(),
+        helps_here(person_id, now=now),
+    )
 
 
 def last_position(assessment: Assessment) -> int:

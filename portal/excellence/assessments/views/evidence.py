@@ -49,8 +49,8 @@ def freeze(assessment: Assessment, form: FreezeForm) -> ResponseReturnValue:
 
 def name_frozen(assessment: Assessment) -> str:
     """Say who can read frozen evidence now."""
-    invited = [each.person for each in queries.experts(assessment) if each.ended_at is None]
-    if len(invited) > len(queries.people_with_role(invited, now=request_time())):
+    experts = queries.experts_with_roles(assessment, now=request_time())
+    if any(each.ended_at is None and not has_role for each, has_role in experts.items()):
         return str(_("The evidence is frozen. The experts can read it now."))
     return str(_("The evidence is frozen. Invite the experts, so that they can read it."))
 

@@ -58,7 +58,6 @@ def assessment(assessment: Assessment) -> ResponseReturnValue:
         overview=overview_of(assessment),
         tasks=[task for task in tasks if task.assessment_id == assessment.id],
         recommended=[task for task in tasks if task.assessment_id != assessment.id],
-        left_documents=queries.documents(assessment) if rules.was_dropped(assessment) else (),
         **experts_context(assessment),
         visit=rules.visit_days(assessment),
         newer=queries.newer_official_set(assessment, rules.own_day(now)),
@@ -71,10 +70,10 @@ def assessment(assessment: Assessment) -> ResponseReturnValue:
 
 def experts_context(assessment: Assessment) -> dict[str, object]:
     """Return what the page of an assessment shows of its experts."""
-    experts, now = queries.experts(assessment), request_time()
+    experts = queries.experts_with_roles(assessment, now=request_time())
     return {
-        "experts": experts,
-        "with_role": queries.people_with_role((each.person for each in experts), now=now),
+        "experts": list(experts),
+        "has_role": experts,
         "expert_questions": packs.expert_questions(assessment) if experts else (),
         "expert_scores": packs.scores_when_given_up(assessment),
     }
