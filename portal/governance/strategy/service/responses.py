@@ -125,7 +125,7 @@ def take_back(response: ConsultationResponse, *, actor: Actor, now: datetime) ->
     lock(response.consultation, shared=True)
     lock_response(response)
     require_open(response, now=now)
-    if has_no_seat(response, now=now):
+    if has_lapsed(response, now=now):
         raise Refused(SEAT_OVER)
     if response.sent_at:
         response.sent_at = None
@@ -133,7 +133,7 @@ def take_back(response: ConsultationResponse, *, actor: Actor, now: datetime) ->
         audit.record(ConsultationAuditAction.UNSENT, response, actor=actor, now=now, about=about)
 
 
-def has_no_seat(response: ConsultationResponse, *, now: datetime) -> bool:
+def has_lapsed(response: ConsultationResponse, *, now: datetime) -> bool:
     """Tell whether a voice has outlived its seat or membership: it lasts only while it is sent."""
     if response.organisation_id:
         lasts = keeps_seat(now=now)
@@ -242,7 +242,7 @@ def remind(response: ConsultationResponse, *, now: datetime) -> None:
     """Remind whoever has not answered, once; nobody whose seat has ended since they were asked."""
     if response.reminded_at is None and response.sent_at is None:
         note_letter(response, reminded_at=now)
-        if has_no_seat(response, now=now):
+        if has_lapsed(response, now=now):
             return
         people = people_behind(response, now=now)
         mail.queue(*(mails.reminder_letter(response, person) for person in people))

@@ -45,7 +45,7 @@ def consultation_response(
 
 def open_page(response: ConsultationResponse, form: ResponseForm) -> ResponseReturnValue:
     """Show the questions, and offer to take back what was sent."""
-    takes_back = response.sent_at and not service.has_no_seat(response, now=request_time())
+    takes_back = response.sent_at and not service.has_lapsed(response, now=request_time())
     page = "governance/consultations/respond.html"
     return form.page(page, response=response, takes_back=takes_back)
 
