@@ -73,6 +73,17 @@ class ReasonForm(ReasonInBothLanguages, BlankForm):
     )
 
 
+class CancelForm(ReasonForm):
+    """Why staff take a place away from whoever holds it."""
+
+    seen = HiddenField()
+
+    @classmethod
+    def about(cls, delegate: Delegate) -> Self:
+        """Remember who holds the place."""
+        return cls(seen=short_hash(delegate.email))
+
+
 class DetailsForm(Form):
     """The spelling of a name, a title, a number: the person stays the same."""
 
@@ -99,6 +110,7 @@ class DetailsForm(Form):
 class SubstituteForm(Form):
     """Who comes instead."""
 
+    seen = HiddenField()
     who = SelectField(_("Who comes instead?"))
     name = Trimmed(_("Name"), validators=[LINE], render_kw=OFF)
     email = email_field(_("E-mail"), Optional())
@@ -109,7 +121,7 @@ class SubstituteForm(Form):
     @classmethod
     def about(cls, delegate: Delegate) -> Self:
         """Offer the colleagues of whoever gives the place away."""
-        form = cls()
+        form = cls(seen=short_hash(delegate.email))
         of = delegate.organisation_id
         vacant = delegate.id if is_given_up(delegate) else None  # who left may have come back
         others = colleagues(of, delegate.event, besides=vacant, now=request_time()) if of else ()
@@ -153,6 +165,7 @@ class SubstituteForm(Form):
 class ChangeTicketForm(Form):
     """Which other ticket somebody would rather have."""
 
+    seen = HiddenField()
     ticket_id = SelectField(
         _("New ticket"),
         description=_("You keep your place until the other one is yours."),
@@ -170,7 +183,7 @@ class ChangeTicketForm(Form):
     @classmethod
     def about(cls, delegate: Delegate) -> Self:
         """Offer the other tickets of the event."""
-        form = cls()
+        form = cls(seen=short_hash(delegate.email))
         others = tickets_of(delegate.event_id)
         others.pop(delegate.ticket, None)
         if not (every := policy.event_staff(current_actor())):

@@ -176,9 +176,13 @@ def cancel(
     actor: Actor,
     now: datetime,
     by_language: Bilingual | None = None,
+    seen: str = "",
 ) -> None:
     """Take somebody's registration away, and say why."""
     require_reason(reason)
+    if seen:
+        lock_event_of(delegate)
+        require_holder(delegate, seen)
     action = DelegateAction.CANCELLED
     end(
         delegate,
@@ -234,7 +238,9 @@ def require_reason(reason: str) -> None:
         raise Mistake("reason", NO_REASON)
 
 
-def substitute(delegate: Delegate, new: Substitute, *, actor: Actor, now: datetime) -> None:
+def substitute(
+    delegate: Delegate, new: Substitute, *, seen: str = "", actor: Actor, now: datetime
+) -> None:
     """Give a confirmed place to a colleague. It is never free in between."""
     email = email_address(new.email)
     place_aid.lock_companies((Delegate.id == delegate.id) | place_aid.waits_at(delegate.event_id))
@@ -248,6 +254,7 @@ def substitute(delegate: Delegate, new: Substitute, *, actor: Actor, now: dateti
     holder = delegate.name, delegate.email, delegate.phone, delegate.title
     if holder == (name, email, new.phone, new.title) and not is_given_up(delegate):  # sent twice
         return
+    require_holder(delegate, seen)
     if registered_addresses(delegate.event_id, [email], owners, besides=delegate.id):
         raise Mistake("email", registrations.why_taken(delegate.event_id, email))
     former_id, person = delegate.person_id, owners.get(email)
@@ -336,6 +343,7 @@ def change_ticket(
     ticket_id: UUID,
     *,
     purchase_reference: str = "",
+    seen: str = "",
     actor: Actor,
     now: datetime,
 ) -> None:
@@ -343,6 +351,7 @@ def change_ticket(
     event = lock_event_of(delegate)
     waiting = fill_places(event, now=now)
     require_right(delegate, policy.binds, actor=actor, now=now)
+    require_holder(delegate, seen)
     ticket = new_ticket(event, delegate, ticket_id, actor=actor, now=now)
     save_reference(delegate, ticket, purchase_reference)
     old, new = set(delegate.ticket.quotas), set(ticket.quotas)

@@ -16,6 +16,7 @@ from portal.core.wording import N_, Sentence
 from portal.events import checks, policy, rules
 from portal.events.audit_actions import DelegateAction
 from portal.events.forms.delegates import (
+    CancelForm,
     ChangeTicketForm,
     ChosenForm,
     CountAgainForm,
@@ -151,7 +152,7 @@ def substitute(delegate: Delegate, form: SubstituteForm) -> ResponseReturnValue:
         new, holder, address = form.substitute(), delegate.person, delegate.email
         for_staff, now = policy.event_staff(current_actor()), request_time()
         former = holder_not_reached(delegate, for_staff=for_staff, now=now)
-        service.substitute(delegate, new, actor=current_actor(), now=now)
+        service.substitute(delegate, new, seen=form.seen.data or "", actor=current_actor(), now=now)
         if holder and holder is delegate.person and address != delegate.email:
             return redirect_with_message(delegate.id, _("Saved."))
         unreached = sorted({*former, *holder_not_reached(delegate, for_staff=for_staff, now=now)})
@@ -166,7 +167,7 @@ def substitute(delegate: Delegate, form: SubstituteForm) -> ResponseReturnValue:
 def change_ticket(delegate: Delegate, form: ChangeTicketForm) -> ResponseReturnValue:
     """Change to another ticket; the place is kept until the other is held."""
     if form.accepted:
-        arguments = {"purchase_reference": form.reference}
+        arguments = {"purchase_reference": form.reference, "seen": form.seen.data or ""}
         service.change_ticket(
             delegate, form.chosen_ticket_id, **arguments, actor=current_actor(), now=request_time()
         )
@@ -243,12 +244,13 @@ def offer(delegate: Delegate) -> ResponseReturnValue:
 
 
 @bp.route("/delegates/<uuid:id>/cancel", methods=["GET", "POST"])
-@allows(policy.looks_after, on=queries.delegate, form=ReasonForm)
-def cancel(delegate: Delegate, form: ReasonForm) -> ResponseReturnValue:
+@allows(policy.looks_after, on=queries.delegate, form=CancelForm)
+def cancel(delegate: Delegate, form: CancelForm) -> ResponseReturnValue:
     """Cancel somebody’s registration, and say why."""
     if form.accepted:
         service.cancel(
             delegate,
+            seen=form.seen.data or "",
             reason=form.reason.data or "",
             by_language=form.reason_by_language(),
             actor=current_actor(),

@@ -26,6 +26,22 @@ def test_an_older_page_neither_renames_nor_withdraws_the_substitute(
     assert (place.name, place.state) == ("Liv Dal", "confirmed")
 
 
+@pytest.mark.parametrize("deed", ["substitute", "change_ticket", "cancel"])
+def test_an_older_form_does_nothing_to_the_place_of_a_substitute(browser, make, deed):
+    firm, event = make.Organisation(), make.Event()
+    ticket, other = make.ticket(event, 9), make.ticket(event, 9)
+    place = make.delegate(ticket, organisation=firm, name="Ola Vik")
+    browser.sign_in(make.staff("events"))
+    opened = data_to_submit(browser.get(f"events.{deed}", id=place.id).select_one("main form"))
+    liv = {"who": "", "name": "Liv Dal", "email": "liv@example.org"}
+    browser.fill("events.substitute", liv, id=place.id)
+    typed = {"who": "", "name": "Per Li", "email": "per@example.org", "reason": "Ola is ill."}
+    answers = opened | typed | {"ticket_id": str(other.id)}
+    refusal = browser.send(f"events.{deed}", answers, id=place.id, expect=409)
+    assert "given to somebody else" in refusal.text
+    assert (place.name, place.state, place.ticket) == ("Liv Dal", "confirmed", ticket)
+
+
 def test_who_left_the_company_is_not_sent_to_a_closed_page_by_a_cancellation(
     app, browser, session, make
 ):
