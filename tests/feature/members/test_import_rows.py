@@ -5,6 +5,7 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import func, select
 
+from portal.core import clock
 from portal.models import (
     Affiliation,
     AuditEvent,
@@ -154,6 +155,14 @@ def test_people_with_a_password_keep_the_name_that_they_gave_themselves(
     kari = session.scalars(select(Person).where(Person.email == "kari@fjord.example")).one()
     assert kari.name == "Kari Selvvalgt"
     assert session.scalars(select(Affiliation.person_id)).all() == [kari.id]
+
+
+def test_so_do_people_who_sign_in_without_a_password(browser, session, work, make):
+    own = {"name": "Kari Selvvalgt", "phone": "+4741234560", "language": "en"}
+    kari = make.Person(email="kari@fjord.example", last_signed_in_at=clock.now(), **own)
+    content = csv([*HEADINGS, "Telefon", "Språk"], [*FJORD, "99887766", "Norsk"])
+    assert written(browser, session, work, content).tallies["written"] == 1
+    assert {name: getattr(kari, name) for name in own} == own
 
 
 def test_a_role_or_title_is_replaced_and_the_old_one_ends(browser, session, work, make):

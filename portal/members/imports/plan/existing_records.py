@@ -99,7 +99,7 @@ class OrganisationRecord:
 
 @dataclass(kw_only=True, eq=False)
 class PersonRecord:
-    """A person; `own` says that they have a password and look after their own name and phone."""
+    """A person; `own` says that they use their account and look after its name and phone."""
 
     id: UUID | None = None
     email: str
@@ -237,7 +237,7 @@ def read_person(row: Person, address: str) -> PersonRecord:
         id=row.id,
         email=address,
         facts={"person_name": row.name, "phone": row.phone, "language": row.language},
-        own=row.password_hash is not None,
+        own=not row.is_unclaimed,
         active=row.state is PersonState.ACTIVE,
     )
 

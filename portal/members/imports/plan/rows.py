@@ -282,7 +282,7 @@ def add_person(plan: Plan, fields: Mapping[str, Any]) -> PersonPlan | None:
 def change_person(plan: Plan, record: PersonRecord, fields: Mapping[str, Any]) -> PersonPlan | None:
     """See what a row says else of a person who is here; of another one at the same address, none.
 
-    Whoever has chosen a password looks after their own name, phone and language.
+    Whoever has signed in or chosen a password looks after their own name, phone and language.
     """
     here = record.facts["person_name"]
     own = plan.company is not None and plan.company.name == here
