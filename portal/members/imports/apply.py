@@ -165,9 +165,10 @@ def apply_organisation(
         return row
     row = db.session.get_one(Organisation, company.id)
     if plan.number and row.number is None:
+        former_country, row.country = row.country, plan.values.fields["country"]
         row.number_kind, row.number = number_kind(row.country), plan.number
         db.session.flush()
-        follow_first_number(row)
+        follow_first_number(row, former_country=former_country)
     if plan.facts or plan.number:
         facts = {name: getattr(row, name) for name in organisations.Facts.__annotations__}
         visibility = {name: getattr(row, name) for name in organisations.Shown.__annotations__}

@@ -16,7 +16,7 @@ from portal.models import (
     Person,
     PersonState,
 )
-from tests.feature.members.import_steps import checked, newest, upload, verdicts, written, xlsx
+from tests.feature.members.import_steps import checked, csv, newest, upload, verdicts, written, xlsx
 from tests.support.browser import filled_in
 
 BY_HAND = """Medlemsliste Fjordklyngen;;;;;;;;
@@ -94,6 +94,22 @@ def test_a_list_that_was_kept_by_hand_is_read_whole(browser, session, work, at):
     assert {number for number, _first, ends in found if str(ends) == "2026-01-01"} == {"334567036"}
     again = checked(browser, session, work, BY_HAND.encode())
     assert again.tallies == {"same": 3}
+
+
+@pytest.mark.parametrize(
+    ("here", "country", "number", "kind"),
+    [("NO", "SE", "556036-0793", "foreign"), ("SE", "NO", "923609016", "norwegian")],
+)
+def test_a_first_number_brings_its_country(
+    browser, session, work, make, here, country, number, kind
+):
+    firm = make.Organisation(display_name="Norrsken", country=here)
+    content = csv(["Bedrift", "Orgnr", "Land"], ["Norrsken", number, country])
+    row = written(browser, session, work, content)
+    assert (firm.country, firm.number, firm.number_kind) == (country, number, kind)
+    shown = browser.get("members.member_import", id=row.id).main.text
+    assert f"Norrsken, Country: “{here}” becomes “{country}”" in shown
+    assert checked(browser, session, work, content).tallies == {"same": 1}
 
 
 def test_a_size_that_nobody_knows_stays_unknown(browser, session, work):

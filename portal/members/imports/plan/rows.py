@@ -117,7 +117,8 @@ def update_records(plan: Plan) -> None:
     records = plan.records
     if company := plan.company:
         company.facts |= plan.facts
-        company.number = plan.number or company.number
+        if plan.number:
+            company.country, company.number = plan.values.fields["country"], plan.number
         records.add(company)
         company.periods += plan.periods
         company.invoices |= plan.invoices
@@ -231,6 +232,8 @@ def plan_changes(plan: Plan, company: OrganisationRecord) -> None:
     if "number" in fields and not company.number:
         plan.number = fields["number"]
         plan.add_change(company.name, "number", "", after=plan.number)
+        if fields["country"] != company.country:  # a number is one of a country's register
+            plan.add_change(company.name, "country", company.country, after=fields["country"])
 
 
 def plan_person(plan: Plan, fields: Mapping[str, Any]) -> None:
