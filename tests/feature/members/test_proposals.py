@@ -14,6 +14,7 @@ from portal.models import (
 from tests.feature.governance.merges import merge_organisations
 from tests.feature.members.conftest import FACTS
 from tests.feature.members.import_steps import csv, written
+from tests.support.browser import data_to_submit
 
 FIRST, SECOND = "974760673", "923609016"
 
@@ -143,6 +144,21 @@ def test_staff_change_it_at_once_and_what_waits_is_replaced(browser, session, ma
     session.expire_all()
     assert (firm.display_name, firm.number) == ("Newest", SECOND)
     assert [row.state for row in proposals(session)] == [ProposalState.REPLACED]
+
+
+def test_an_old_form_of_staff_takes_no_new_number_back(browser, session, make, firm, asks):
+    staff = make.staff("membership")
+    asks(number=SECOND)
+    browser.sign_in(staff)
+    browser.get("members.identity", slug="firm")
+    old = data_to_submit(browser.read().cssselect("main form[method=post]")[0])
+    browser.send("members.accept_proposal", slug="firm", id=proposals(session)[0].id)
+    page = browser.send("members.identity", old | {"display_name": "New"}, slug="firm", expect=409)
+    assert SECOND in page.main.text
+    assert (firm.display_name, firm.number) == ("Old Name", SECOND)
+    again = data_to_submit(browser.read().cssselect("main form[method=post]")[0])
+    browser.send("members.identity", again | {"number": SECOND}, slug="firm")
+    assert (firm.display_name, firm.number) == ("New", SECOND)
 
 
 def test_staff_check_no_organisation_of_their_own(browser, session, make, firm, asks):

@@ -12,12 +12,13 @@ from portal.members.organisations.rules import organisations
 from portal.members.organisations.service import identity_proposals
 from portal.models import Organisation
 from portal.platform.auth.who import current_actor
-from portal.web.forms.form import BlankForm
+from portal.web.forms.form import BlankForm, EditedVersion
 
 
 class IdentityForm(NumberForm):
     """What an organisation is called, and where it is registered."""
 
+    edited_version = EditedVersion()
     display_name = line_field(
         _("Name"),
         InputRequired(_("Write the name that people use.")),
@@ -36,9 +37,13 @@ class IdentityForm(NumberForm):
     def about(cls, organisation: Organisation) -> "IdentityForm":
         """Fill in what waits, else what is kept. Staff change it at once, and write to nobody."""
         if not policy.checks_identity(current_actor(), organisation):
-            return cls(obj=open_proposal(organisation) or organisation)
+            form = cls(obj=open_proposal(organisation) or organisation)
+            del form.edited_version
+            return form
         form = cls(obj=organisation)
         del form.message
+        if form.edited_version.data is None:
+            form.edited_version.data = organisation.version
         return form
 
     def read(self) -> None:

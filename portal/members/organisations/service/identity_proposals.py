@@ -35,6 +35,7 @@ from portal.models import (
 from portal.platform import audit, mail, signals
 from portal.platform.audit import About
 from portal.platform.staff import people_who_work_on
+from portal.platform.versions import require_version
 
 NOTHING = Sentence(N_("This is what we have already. Change what should be different."))
 TAKEN = Sentence(
@@ -187,7 +188,12 @@ def apply(organisation: Organisation, identity: Identity, *, now: datetime) -> N
 
 
 def change_identity(
-    organisation: Organisation, identity: Identity, *, actor: Actor, now: datetime
+    organisation: Organisation,
+    identity: Identity,
+    *,
+    version: int | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> None:
     """Change names, number or country at once: staff, who have checked them."""
     if not policy.checks_identity(actor, organisation):
@@ -195,6 +201,9 @@ def change_identity(
     lock(organisation.id)
     if identity == identity_of(organisation):
         raise Mistake("display_name", NOTHING)
+    if version is not None:
+        theirs = asdict(identity_of(organisation)) | {"number": organisation.number or ""}
+        require_version(organisation, version, theirs=theirs)
     apply(organisation, identity, now=now)
     if row := open_proposal(organisation):
         write = identity_proposals.changed_by_staff

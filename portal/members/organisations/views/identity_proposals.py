@@ -40,7 +40,9 @@ def save_identity(organisation: Organisation, form: IdentityForm, *, at_once: bo
     """Make the change, or pass it on to staff."""
     actor, now, new_identity = current_actor(), request_time(), form.identity()
     if at_once:
-        identity_proposals_service.change_identity(organisation, new_identity, actor=actor, now=now)
+        identity_proposals_service.change_identity(
+            organisation, new_identity, version=form.edited_version.data, actor=actor, now=now
+        )
         flash(_("The change is made."))
         return
     message = form.message.data or ""
