@@ -4,12 +4,13 @@ from datetime import datetime
 
 from portal.core.wording import N_, Sentence
 from portal.members.imports.plan.row_plan import Plan
+from portal.members.organisations.service.organisations import NAMES
 from portal.models import Actor, ImportVerdict, MemberImport
 
 NOTHING = Sentence(N_("There is nothing to write: every row is unchanged or cannot be imported."))
 OWN = Sentence(
-    N_("Nobody imports a role for themselves, or the number or membership of an organisation of"
-       " their own. A colleague has to import this row.")
+    N_("Nobody imports a role for themselves, or the name, number or membership of an organisation"
+       " of their own. A colleague has to import this row.")
 )  # fmt: skip
 
 
@@ -32,5 +33,7 @@ def is_own_matter(plan: Plan, *, actor: Actor) -> bool:
     if own_role and not actor.administers(id):
         return True
     changes_invoices = plan.invoices and not actor.represents(id)
-    decides = plan.number or plan.periods or plan.ends_on or changes_invoices
+    is_confirmed = plan.company and not plan.company.unconfirmed_name
+    renames = is_confirmed and plan.facts.keys() & NAMES
+    decides = renames or plan.number or plan.periods or plan.ends_on or changes_invoices
     return bool(decides) and actor.belongs_to(id)

@@ -155,6 +155,20 @@ def shown(browser, row):
     return " ".join(browser.get("members.member_import", id=row.id).main.text.split())
 
 
+def test_staff_rename_no_organisation_of_their_own_by_a_list(browser, session, work, make, letters):
+    own = make.Organisation(display_name="Own", number="923609016", number_kind="norwegian")
+    colleague, staff = make.staff("membership"), make.staff("membership")
+    make.Affiliation(person=staff, organisation=own, role="member")
+    browser.sign_in(staff)
+    content = csv(["Bedrift", "Orgnr"], ["Renamed", own.number], ["Other", ""])
+    row = written(browser, session, work, content)
+    assert (row.tallies["written"], row.tallies["refused"]) == (1, 1)
+    assert not letters(colleague.email)
+    browser.sign_in(colleague)
+    written(browser, session, work, content)
+    assert own.display_name == "Renamed"
+
+
 @pytest.mark.parametrize(("reason", "is_back"), [("", False), ("merged", True)])
 def test_an_old_list_gives_no_role_back(browser, make, session, bring, reason, is_back):
     kari = make.colleague(make.Organisation(display_name="Fjord"), name="Kari Ås")
