@@ -157,6 +157,13 @@ def test_a_page_of_somebody_blocked_is_not_there(browser, session, world):
     browser.get("members.somebody", id=kari.id, expect=404)
 
 
+def test_somebody_blocked_is_not_named_on_the_page_of_their_company(browser, session, world):
+    choose(session, world["kari"], name=Reach.PUBLIC)
+    assert CALLED in browser.get("members.show", slug="firm").main.text
+    world["kari"].state = PersonState.BLOCKED
+    assert CALLED not in browser.get("members.show", slug="firm").main.text
+
+
 def test_the_choice_says_who_gets_the_address_all_the_same(browser, make):
     browser.sign_in(make.Person())
     page = browser.get("members.shown").main.text

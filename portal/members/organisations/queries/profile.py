@@ -12,6 +12,7 @@ from portal.models import (
     Field,
     Organisation,
     Person,
+    PersonState,
     PersonVisibility,
     Service,
     Tag,
@@ -74,6 +75,7 @@ def people(organisation: Organisation, *, viewer: Viewer) -> Sequence[ProfilePer
         .join(Organisation, Organisation.id == Affiliation.organisation_id)
         .outerjoin(PersonVisibility, PersonVisibility.person_id == Person.id)
         .where(Affiliation.organisation_id == organisation.id, Affiliation.ends_at.is_(None))
+        .where(Person.state == PersonState.ACTIVE)
         .where(Organisation.shows_people.is_(true()), lets(Field.NAME, viewer=viewer))
         .order_by(Person.name_key, Person.id)
         .limit(MOST_PEOPLE)
