@@ -94,6 +94,22 @@ def test_who_ended_or_is_called_otherwise_is_marked_and_can_be_left_out(
     assert written == {LYS, SHOP}
 
 
+def test_who_is_left_out_does_not_come_in_by_a_row_without_the_number(
+    browser, session, work, answers
+):
+    answer(answers, register_entry(LYD, "BLÅFJELL LYD AS", konkurs=True))
+    content = csv(
+        ["Bedrift", "Orgnr", "Kontaktperson", "E-post"],
+        ["Blåfjell Lyd", LYD, "Kari Ås", "kari@lyd.example"],
+        ["Blåfjell Lyd", "", "Ola Ås", "ola@lyd.example"],
+        ["Skoglaget", "", "Per Li", "per@skog.example"],
+    )
+    row = checked(browser, session, work, content)
+    browser.fill("members.import_columns", {"left_out": [LYD]}, id=row.id)
+    work()
+    assert verdicts(session, newest(session)) == {2: None, 3: None, 4: "new"}
+
+
 def test_the_form_says_when_more_are_marked_than_it_offers(
     browser, session, work, answers, monkeypatch
 ):

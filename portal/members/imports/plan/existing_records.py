@@ -124,7 +124,8 @@ class Records:
 
     `stated` is what earlier rows stated: by subject and field, the row number and the value.
     `merged` names, by country and number, the organisation that another became a part of;
-    `merged_names` does so by name, and `merged_addresses` for accounts.
+    `merged_names` does so by name, and `merged_addresses` for accounts. `left_out` are the names of
+    the organisations that staff left out by their numbers.
     """
 
     today: date
@@ -134,6 +135,7 @@ class Records:
     merged: dict[tuple[str, str], str] = field(default_factory=dict)
     merged_names: dict[str, str] = field(default_factory=dict)
     merged_addresses: dict[str, str] = field(default_factory=dict)
+    left_out: set[str] = field(default_factory=set)
     people: dict[str, PersonRecord] = field(default_factory=dict)
     stated: dict[tuple[object, ...], tuple[int, Any]] = field(default_factory=dict)
 

@@ -74,6 +74,8 @@ HAS_LEFT = N_(
 def plan_rows(rows: Sequence[RowValues], defaults: Settings, *, now: datetime) -> Iterator[Plan]:
     """Say what each row would do, after those before it. Nothing is written."""
     records = load_records(rows, now=now)
+    left_out = (row for row in rows if row.fields.get("number") in defaults.get("left_out", ()))
+    records.left_out = {name_key(name) for row in left_out for name in row.names}
     for row in rows:
         plan = plan_row(row, records, defaults=defaults)
         if not plan.findings:
@@ -83,7 +85,7 @@ def plan_rows(rows: Sequence[RowValues], defaults: Settings, *, now: datetime) -
 
 def plan_row(values: RowValues, records: Records, *, defaults: Settings) -> Plan:
     """Plan one row. Later rows see its effects only after `update_records`."""
-    left_out = values.fields.get("number") in defaults.get("left_out", ())
+    left_out = is_left_out(values, records, defaults=defaults)
     plan = Plan(values=values, records=records, defaults=defaults, findings=list(values.findings))
     if values.is_total or left_out:
         plan.verdict, plan.steps = None, [LEFT_OUT if left_out else TOTAL]
@@ -101,6 +103,13 @@ def plan_row(values: RowValues, records: Records, *, defaults: Settings) -> Plan
     if plan.findings:
         plan.verdict, plan.steps = ImportVerdict.WRONG, []
     return plan
+
+
+def is_left_out(values: RowValues, records: Records, *, defaults: Settings) -> bool:
+    """Tell whether staff left a row's organisation out; some lists give its number only once."""
+    if "number" in values.fields:
+        return values.fields["number"] in defaults.get("left_out", ())
+    return any(name_key(name) in records.left_out for name in values.names)
 
 
 def find_contradictions(plan: Plan) -> None:
