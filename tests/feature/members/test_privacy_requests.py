@@ -411,3 +411,21 @@ def test_letters_about_a_request_lead_nobody_who_is_blocked_to_a_password(
     id = only(session, PrivacyRequest).id
     keeper.fill("members.step_privacy_request", {"words": "Not yours."}, id=id, move="refuse")
     assert ["See your request" in each.text for each in letters(person.email)] == [has_link] * 2
+
+
+def test_a_copy_is_fetched_only_once_the_address_is_proven(app, browser, session, make):
+    make.MembershipEnquiry(email="guest@example.org", message="We are short of money.")
+    person = make.Person(email="guest@example.org", verified_at=None)
+    browser.sign_in(person)
+    browser.send("members.ask_for_copy")
+    worked(app)
+    file = f"/files/{only(session, PersonalExport).file_id}"
+    browser.open("GET", file, expect=404)
+    page = browser.get("members.privacy")
+    assert page.select("main a[href^='/confirm-address']")
+    assert not page.select(f"a[href='{file}']")
+    person.verified_at = clock.now()
+    session.commit()
+    browser.open("GET", file, expect=200)
+    archive = zipfile.ZipFile(io.BytesIO(browser.response.data))
+    assert b"short of money" in archive.read("enquiries.json")

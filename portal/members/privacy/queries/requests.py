@@ -53,7 +53,8 @@ def erasure_subject(person: Person) -> DataSubject:
 
 def owns_copy(id: UUID, *, actor: Actor | None) -> bool:
     """Tell whether a copy is of this visitor's own data, and still there."""
-    if actor is None:
+    # A copy holds what stands under an address, and anybody can sign up with that of another.
+    if actor is None or not actor.verified:
         return False
     mine = PersonalExport.visible_to(actor).where(
         PersonalExport.id == id, PersonalExport.state == ExportState.READY
