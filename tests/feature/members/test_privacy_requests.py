@@ -15,6 +15,7 @@ from portal.models import (
     ConsentEvent,
     ExportState,
     Job,
+    OutgoingMail,
     Page,
     PageRevision,
     PersonalExport,
@@ -429,3 +430,17 @@ def test_a_copy_is_fetched_only_once_the_address_is_proven(app, browser, session
     browser.open("GET", file, expect=200)
     archive = zipfile.ZipFile(io.BytesIO(browser.response.data))
     assert b"short of money" in archive.read("enquiries.json")
+
+
+def test_a_copy_holds_no_letters_to_whoever_had_the_address_before(app, browser, session, make):
+    kari, successor = make.Person(), make.Person(email="post@firma.example")
+    for subject, reader_id in (("To Kari", kari.id), ("To a guest", None)):
+        words = {"subject": subject, "text": subject, "html": "", "language": "en"}
+        sent = {"message_id": subject, "recipient": successor.email, "person_id": reader_id}
+        session.add(OutgoingMail(**words, **sent))
+    browser.sign_in(successor)
+    browser.send("members.ask_for_copy")
+    worked(app)
+    browser.open("GET", f"/files/{only(session, PersonalExport).file_id}")
+    archive = zipfile.ZipFile(io.BytesIO(browser.response.data))
+    assert [row["subject"] for row in json.loads(archive.read("letters.json"))] == ["To a guest"]

@@ -31,8 +31,9 @@ def about_them(whose: DataSubject) -> ColumnElement[bool]:
 
 
 def letters_to(whose: DataSubject) -> ColumnElement[bool]:
-    """Return what is true of letters to somebody."""
-    return (OutgoingMail.person_id == whose.id) | OutgoingMail.recipient.in_(whose.addresses)
+    """Return what is true of letters to somebody, and not to who had their address before."""
+    to_address = OutgoingMail.person_id.is_(None) & OutgoingMail.recipient.in_(whose.addresses)
+    return (OutgoingMail.person_id == whose.id) | to_address
 
 
 #: A name shorter than this stands in many a word of ours.
