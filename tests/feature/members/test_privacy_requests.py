@@ -444,3 +444,14 @@ def test_a_copy_holds_no_letters_to_whoever_had_the_address_before(app, browser,
     browser.open("GET", f"/files/{only(session, PersonalExport).file_id}")
     archive = zipfile.ZipFile(io.BytesIO(browser.response.data))
     assert [row["subject"] for row in json.loads(archive.read("letters.json"))] == ["To a guest"]
+
+
+@pytest.mark.parametrize("is_proven", [True, False])
+def test_staff_are_told_that_who_asks_has_not_proven_the_address(
+    browser, keeper, session, make, is_proven
+):
+    browser.sign_in(make.Person() if is_proven else make.Person(verified_at=None))
+    browser.fill("members.ask_privacy", {"kind": "erase"})
+    for page in ("members.privacy_request", "members.erase_person"):
+        text = keeper.get(page, id=only(session, PrivacyRequest).id).main.text
+        assert ("address not confirmed" in text) is not is_proven
