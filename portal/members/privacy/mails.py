@@ -50,16 +50,21 @@ def copy_ready(person: Person, copy: PersonalExport, *, now: datetime) -> Letter
                 {"moment": copy.expires_at},
             ),
         ),
-        **lead_without_inviting(person, OWN, Sentence(N_("Fetch the copy")), now=now),
+        **lead_to_own_page(person, Sentence(N_("Fetch the copy")), now=now),
         why=Sentence(N_("You get this because you asked for a copy of your data.")),
     )
 
 
 def lead_to_request(request: PrivacyRequest, *, now: datetime) -> LetterButton:
-    """Return the button to a request; none for who is blocked, since it would open nothing."""
-    if request.person.state is PersonState.BLOCKED:
+    """Return the button to a request."""
+    return lead_to_own_page(request.person, Sentence(N_("See your request")), now=now)
+
+
+def lead_to_own_page(person: Person, label: Sentence, *, now: datetime) -> LetterButton:
+    """Return a button to somebody's data; none for who is blocked, since it would open nothing."""
+    if person.state is PersonState.BLOCKED:
         return {"button": None, "secret": False}
-    return lead_without_inviting(request.person, OWN, Sentence(N_("See your request")), now=now)
+    return lead_without_inviting(person, OWN, label, now=now)
 
 
 def request_received(request: PrivacyRequest, *, now: datetime) -> Letter:

@@ -455,3 +455,18 @@ def test_staff_are_told_that_who_asks_has_not_proven_the_address(
     for page in ("members.privacy_request", "members.erase_person"):
         text = keeper.get(page, id=only(session, PrivacyRequest).id).main.text
         assert ("address not confirmed" in text) is not is_proven
+
+
+def test_the_letter_about_a_copy_has_no_button_for_who_is_blocked(
+    keeper, session, make, letters, work
+):
+    person = make.Person(state="blocked")
+    answers = {"email": person.email, "kind": "access", "received_on": str(today())}
+    keeper.fill("members.enter_privacy_request", answers)
+    id = only(session, PrivacyRequest).id
+    for move in ("check", "finish"):
+        keeper.fill("members.step_privacy_request", {"words": "Done."}, id=id, move=move)
+    work()
+    letter = letters(person.email)[-1]
+    assert letter.subject == "The copy of your data is ready"
+    assert "Fetch the copy" not in letter.text
