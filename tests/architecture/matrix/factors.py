@@ -72,5 +72,5 @@ WAYS = {
     "members.approve_removal": To(values=CHECKED),
     "members.approve_removal (early)": To(values=ASKED),
     "members.decline_removal": To(values=ASKED, body=NOTE),
-    "members.demand_factors": To(body={"demanded": "y", "days": "30"}),
+    "members.demand_factors": To(body={"demanded": "y", "days": "30", "edited_version": "1"}),
 }

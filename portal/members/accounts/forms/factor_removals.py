@@ -10,7 +10,7 @@ from portal.models import Cluster, LoginSession
 from portal.platform.auth.sessions import half_session
 from portal.platform.auth.who import request_time
 from portal.web.forms.fields import Between, WholeField
-from portal.web.forms.form import BlankForm, Form
+from portal.web.forms.form import BlankForm, Edited, Form
 
 
 class LostForm(Form):
@@ -61,7 +61,7 @@ class DeclineForm(CheckForm):
     )
 
 
-class DemandForm(Form):
+class DemandForm(Edited, Form):
     """Who has to have a second factor, and how long they have to set one up."""
 
     demanded = BooleanField(
@@ -81,4 +81,5 @@ class DemandForm(Form):
     @classmethod
     def about(cls, row: Cluster) -> "DemandForm":
         """Show what holds now."""
-        return cls(data={"demanded": row.factors_from is not None, "days": row.factor_days})
+        held = {"demanded": row.factors_from is not None, "days": row.factor_days}
+        return cls(data=held | {"edited_version": row.version})

@@ -87,6 +87,7 @@ def demand_factors(row: Cluster, form: DemandForm) -> ResponseReturnValue:
         row,
         demanded=form.demanded.data,
         days=form.days.data,
+        version=form.edited_version.data,
         actor=current_actor(),
         now=request_time(),
     )

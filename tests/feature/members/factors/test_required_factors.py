@@ -8,6 +8,7 @@ from sqlalchemy import select
 from portal.models import BodySeat, Cluster
 from tests.factories.base import days
 from tests.feature.members.factors.conftest import NOON, set_up_app
+from tests.support.browser import filled_in
 
 OVER = NOON + timedelta(days=14)
 
@@ -129,6 +130,17 @@ def test_administrators_say_who_has_to(browser, demanded, make, session, audit_a
     assert cluster.factors_from is None
     browser.fill("members.demand_factors", {"days": "91"}, expect=422)
     assert audit_actions(cluster) == ["cluster.factors_changed"] * 2
+
+
+def test_an_old_form_does_not_end_what_a_colleague_demanded(browser, make, session):
+    cluster = session.scalars(select(Cluster)).one()
+    cluster.factors_from = None
+    browser.sign_in(make.staff("administrator"))
+    old = filled_in(browser.get("members.demand_factors").select_one("main form"))
+    browser.fill("members.demand_factors", {"demanded": "y"})
+    page = browser.send("members.demand_factors", old | {"days": "30"}, expect=409)
+    assert page.select(".theirs")
+    assert cluster.factors_from is not None
 
 
 def test_the_days_to_set_a_factor_up_begin_when_a_seat_is_entered(browser, make, session):
