@@ -12,13 +12,19 @@ from portal.platform.versions import require_version
 
 
 def change_demand(
-    row: Cluster, *, demanded: bool, days: int, version: int | None, actor: Actor, now: datetime
+    row: Cluster,
+    *,
+    demanded: bool,
+    days: int,
+    version: int | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> None:
     """Ask staff and administrators of organisations for a second factor from now on, or nobody."""
     if not policy.demands_factors(actor, row):
         raise NotAllowed
     before = {"demanded": row.factors_from is not None, "days": row.factor_days}
-    if before != {"demanded": demanded, "days": days}:
+    if version is not None and before != {"demanded": demanded, "days": days}:
         require_version(row, version, theirs=before)
     if demanded and row.factors_from is None:
         row.factors_from = now
