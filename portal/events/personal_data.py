@@ -44,8 +44,9 @@ def theirs(whose: DataSubject) -> ColumnElement[bool]:
     given_up = select(FormerDelegate.delegate_id).where(
         FormerDelegate.person_id == whose.id, ~PASSED_ON
     )
-    is_vacant = Delegate.person_id.is_(None) & Delegate.id.in_(given_up)
-    return (Delegate.person_id == whose.id) | Delegate.email.in_(whose.addresses) | is_vacant
+    # A place with an account is that account's, whoever has its address now.
+    names_them = Delegate.email.in_(whose.addresses) | Delegate.id.in_(given_up)
+    return (Delegate.person_id == whose.id) | (Delegate.person_id.is_(None) & names_them)
 
 
 def names_as_replaced(whose: DataSubject) -> ColumnElement[bool]:

@@ -63,3 +63,13 @@ def test_who_left_the_company_is_not_sent_to_a_closed_page_by_a_cancellation(
     [letter] = session.scalars(letters.where(OutgoingMail.subject.endswith("is cancelled")))
     assert "/events/registrations/" not in letter
     assert "/events/delegates/" not in letter
+
+
+def test_erasing_who_took_over_an_address_leaves_the_place_of_its_former_owner(
+    make, erase_on_request
+):
+    ticket, address = make.ticket(make.Event(), 9), "post@firma.example"
+    karis = make.delegate(ticket, person=make.Person(), name="Kari Nes", email=address)
+    unclaimed = make.delegate(make.ticket(make.Event(), 9), name="Ola Vik", email=address)
+    erase_on_request(make.Person(email=address))
+    assert (karis.name, unclaimed.name) == ("Kari Nes", "Former member")
