@@ -5,7 +5,7 @@ from datetime import datetime
 
 from portal.core.wording import N_, InZone, Sentence
 from portal.models import Article, Person
-from portal.news.queries.articles import proposers
+from portal.news.queries.articles import proposer_id, proposers
 from portal.platform import mail
 from portal.platform.mail import Letter
 
@@ -119,7 +119,8 @@ def to_proposers(article: Article, answer: Letter, *, now: datetime) -> list[Let
     """Address a letter to the proposer, or to those who hear of the proposal in their place."""
     name = article.proposed_for.display_name if article.proposed_for else ""
     why = Sentence(WHY_REPRESENTATIVE, {"applicant": name})
+    own_id = proposer_id(article)
     return [
-        answer if person is article.author else replace(answer, **mail.to(person), why=why)
+        replace(answer, **mail.to(person), why=answer.why if person.id == own_id else why)
         for person in proposers(article, now=now)
     ]

@@ -317,5 +317,10 @@ def proposers(article: Article, *, now: datetime) -> Sequence[Person]:
     """Return who hears of a proposal: its author; if they are gone, the representatives."""
     if article.proposed_for_id is None:
         return ()
-    is_author = Person.id == article.author_id
+    is_author = Person.id == proposer_id(article)
     return people_or_representatives(article.proposed_for_id, is_author, now=now)
+
+
+def proposer_id(article: Article) -> UUID:
+    """Return the account that the author has now: a proposal stays with one that was merged."""
+    return article.author.merged_into_id or article.author_id

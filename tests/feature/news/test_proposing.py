@@ -334,3 +334,16 @@ def test_a_copy_follows_what_a_merged_account_sent_while_its_person_belongs(
     merge_people(app, session, make, colleague if belongs else make.Person(), old)
     [row] = in_copy(app, old, key)
     assert bool(row["state"]) is belongs
+
+
+def test_a_proposer_whose_account_was_merged_hears_the_answer(
+    app, theirs, session, make, member, colleague, proposal
+):
+    make.colleague(member, "representative")
+    kept = make.colleague(member, "member")
+    merge_people(app, session, make, kept, colleague)
+    theirs.fill("news.decline", {"reason": "We told it last week."}, id=proposal.id)
+    answers = select(OutgoingMail).where(OutgoingMail.subject.startswith("About your news"))
+    [letter] = session.scalars(answers)
+    assert letter.recipient == kept.email
+    assert "because you proposed news for Fjord Media" in letter.text
