@@ -1,10 +1,11 @@
 """What this room keeps about people."""
 
-from sqlalchemy import ColumnElement, case, or_
+from sqlalchemy import ColumnElement, bindparam, case, or_
 
 from portal.core import clock
 from portal.core.wording import N_
 from portal.models import Article, ArticleRevision, NewsFeed
+from portal.news import rules
 from portal.platform.organisations import still_belongs
 from portal.platform.personal_data import (
     DataCategory,
@@ -22,6 +23,14 @@ PUBLISHED = N_(
 #: Who has left a company does not follow what they proposed for it. The slug tells its last title.
 STILL_THEIRS = Article.proposed_for_id.is_(None) | still_belongs(
     Article.author_id, Article.proposed_for_id
+)
+#: The moment at which a copy is read, not that at which this module was.
+NOW = bindparam(None, callable_=lambda: clock.now(), type_=Article.published_at.type)
+#: The slug follows the title that editors give a proposal, and that is theirs until it is out.
+SLUG_IS_KNOWN = or_(
+    Article.proposed_for_id.is_(None),
+    Article.state.in_(rules.UNANSWERED),
+    Article.published_at <= NOW,
 )
 
 
@@ -44,7 +53,7 @@ HOLDINGS = (
         keys=(Article.author_id,),
         belongs_to=by_person(Article.author_id),
         exported=(
-            case((STILL_THEIRS, Article.slug)).label("slug"),
+            case((STILL_THEIRS & SLUG_IS_KNOWN, Article.slug)).label("slug"),
             case((STILL_THEIRS, Article.state)).label("state"), Article.byline,
             case((STILL_THEIRS, Article.published_at)).label("published_at"), Article.created_at,
             case((STILL_THEIRS, Article.answer)).label("answer"),

@@ -347,3 +347,17 @@ def test_a_proposer_whose_account_was_merged_hears_the_answer(
     [letter] = session.scalars(answers)
     assert letter.recipient == kept.email
     assert "because you proposed news for Fjord Media" in letter.text
+
+
+@pytest.mark.both_databases
+def test_a_copy_does_not_tell_the_title_of_the_editors_until_it_is_out(
+    app, at, theirs, colleague, proposal
+):
+    theirs.press("news.article", "Take it up", id=proposal.id)
+    theirs.fill("news.edit_text", {"title": "Weak story"}, id=proposal.id)
+    assert [row["slug"] for row in in_copy(app, colleague, "articles")] == [None]
+    theirs.press("news.article", "Send to review", id=proposal.id)
+    theirs.fill("news.publish", {"at": f"{days(3):%Y-%m-%dT%H:%M}"}, id=proposal.id)
+    assert [row["slug"] for row in in_copy(app, colleague, "articles")] == [None]
+    at(days(4))
+    assert [row["slug"] for row in in_copy(app, colleague, "articles")] == ["weak-story"]
