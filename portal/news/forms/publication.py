@@ -215,7 +215,7 @@ class ArchiveForm(Edited, Form):
     """That an article is put away as it stood when the page was opened."""
 
 
-class DeclineForm(BlankForm):
+class DeclineForm(Edited, BlankForm):
     """Why a proposal becomes no article."""
 
     reason = Prose(

@@ -110,9 +110,13 @@ def take_up(article: Article, *, actor: Actor, now: datetime) -> None:
     mail.queue(*mails.to_proposers(article, letter, now=now))
 
 
-def decline(article: Article, reason: str, *, actor: Actor, now: datetime) -> None:
+def decline(
+    article: Article, reason: str, *, version: int | None = None, actor: Actor, now: datetime
+) -> None:
     """Say why a proposal becomes no article."""
     step = ARTICLE.make("decline", article, actor=actor, now=now)
+    if version is not None:  # its proposer may have rewritten it since
+        require_version(article, version, theirs={})
     article.answer, article.edited_at = reason, now
     about = audit_context(article, step=step, note=reason)
     audit.record(NewsAction.DECLINED, article, actor=actor, now=now, about=about)

@@ -143,8 +143,8 @@ def decline(article: Article, form: DeclineForm) -> ResponseReturnValue:
         newest = queries.newest_version(article)
         closed = ARTICLE.why_closed("decline", article, actor=current_actor())
         return form.page("news/manage/decline.html", article=article, newest=newest, closed=closed)
-    reason = form.reason.data or ""
-    proposals.decline(article, reason, actor=current_actor(), now=request_time())
+    reason, version = form.reason.data or "", form.edited_version.data
+    proposals.decline(article, reason, version=version, actor=current_actor(), now=request_time())
     readers = queries.proposers(article, now=request_time())
     flash_read_by(readers, _("Its proposer is told why."))
     return back_to(article)

@@ -7,6 +7,7 @@ from portal.models import Affiliation, Article, OutgoingMail, PersonState
 from tests.factories.base import days
 from tests.factories.members import LONG_AGO
 from tests.feature.governance.merges import merge_people
+from tests.support.browser import data_to_submit
 from tests.support.own_data import in_copy
 
 WORDS = {
@@ -361,3 +362,14 @@ def test_a_copy_does_not_tell_the_title_of_the_editors_until_it_is_out(
     assert [row["slug"] for row in in_copy(app, colleague, "articles")] == [None]
     at(days(4))
     assert [row["slug"] for row in in_copy(app, colleague, "articles")] == ["weak-story"]
+
+
+def test_a_proposal_that_was_rewritten_meanwhile_is_not_declined_unread(ours, theirs, proposal):
+    answers = data_to_submit(theirs.get("news.decline", id=proposal.id).select_one("main form"))
+    ours.fill("news.edit_proposal", {"body": "In Amsterdam, among forty."}, id=proposal.id)
+    page = theirs.send(
+        "news.decline", answers | {"reason": "Too thin."}, id=proposal.id, expect=422
+    )
+    assert ("saved this while you were writing" in page.text, proposal.state) == (True, "proposed")
+    theirs.send("news.decline", data_to_submit(page.select_one("main form")), id=proposal.id)
+    assert proposal.answer == "Too thin."
