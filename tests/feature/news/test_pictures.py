@@ -114,3 +114,17 @@ def test_enter_in_the_description_keeps_the_picture(desk, session, endpoint):
     answers = WORDS | {"picture": photograph(), "alternative": "A harbour"}
     desk.fill(endpoint, answers | pressed, **where)
     assert desk.open("GET", desk.response.location).select("img[alt='A harbour']")
+
+
+@pytest.mark.parametrize("endpoint", ["news.propose", "news.edit_proposal"])
+def test_enter_keeps_the_picture_of_a_proposal_too(browser, colleague, session, endpoint):
+    browser.sign_in(colleague)
+    where = {}
+    if endpoint == "news.edit_proposal":
+        browser.fill("news.propose", WORDS)
+        where = {"id": session.scalar(select(ArticleRevision.article_id))}
+    first = browser.get(endpoint, **where).select_one("#alternative").find_parent("form").button
+    pressed = {first["name"]: first["value"]} if first.has_attr("name") else {}
+    answers = WORDS | {"picture": photograph(), "alternative": "A harbour"}
+    browser.fill(endpoint, answers | pressed, **where)
+    assert browser.open("GET", browser.response.location).select("img[alt='A harbour']")
