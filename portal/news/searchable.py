@@ -10,6 +10,7 @@ from portal.core.wording import N_
 from portal.extensions import db
 from portal.models import Actor, Article, ArticleRevision
 from portal.platform.auth.who import request_time
+from portal.platform.language import LANGUAGES
 from portal.platform.moments import moments
 from portal.search import Document, Source, declare
 from portal.search.texts import join_texts, plain
@@ -29,16 +30,22 @@ def documents(ids: Sequence[UUID]) -> Iterator[Document]:
         .options(selectinload(Article.tags))
     )
     for article, version in db.session.execute(rows):
-        labels = [getattr(tag, f"label_{article.language}") for tag in article.tags]
+        others = [each for each in LANGUAGES if each != article.language and article.tags]
         yield Document(
             subject_id=article.id,
             language=article.language,
             title=version.title,
             text=join_texts(
-                version.standfirst, plain(version.body), join_texts(*labels, between=" · ")
+                version.standfirst, plain(version.body), tag_labels(article, article.language)
             ),
             address=f"/news/{article.slug}",
+            translated={each: tag_labels(article, each) for each in others},
         )
+
+
+def tag_labels(article: Article, language: str) -> str:
+    """Return the tags of an article as its page shows them to a reader of a language."""
+    return join_texts(*(getattr(tag, f"label_{language}") for tag in article.tags), between=" · ")
 
 
 def select_visible(actor: Actor | None) -> Select[Article]:

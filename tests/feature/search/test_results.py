@@ -260,3 +260,12 @@ def test_a_company_is_found_by_its_sector_in_either_language(
     for words in ("fisheries", "fiskeriet", "fisheries bergen", "nordlys fiskeri"):
         assert find(words) == {"Organisations": ["Nordlys"]}, words
     assert "Sonar" in browser.get("search.results", q="nordlys").text
+
+
+@pytest.mark.parametrize("language", ["en", "nb"])
+def test_a_story_is_found_by_its_tag_in_either_language(find, index, make, language):
+    tag = make.Tag(key="fisheries", label_en="Fisheries", label_nb="Fiskeri")
+    make.story(title="Sonar", language=language, tags=[tag])
+    index()
+    for words in ("fisheries", "fiskeriet", "sonar fiskeri"):
+        assert find(words) == {"News": ["Sonar"]}, words
