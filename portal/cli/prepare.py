@@ -78,7 +78,8 @@ def fill(settings: Settings) -> None:
     """
     unfinished = settings.instance / "demo-unfinished"
     if unfinished.exists() and _is_own(settings):
-        _forget_database(settings)
+        if not _holds_real_cluster():  # as it does after a restore
+            _forget_database(settings)
         unfinished.unlink()
     new = not schema.table_names() - {"alembic_version"}
     wants_demo = new and settings.demo and _is_own(settings)
@@ -144,6 +145,13 @@ def say(line: str) -> None:
 
 def _is_own(settings: Settings) -> bool:
     return sqlite_file(settings.database_url) == settings.instance / "portal.db"
+
+
+def _holds_real_cluster() -> bool:
+    if Cluster.__tablename__ not in schema.table_names():
+        return False
+    with db.engine.connect() as connection:
+        return connection.scalar(select(Cluster.demo)) is False
 
 
 def _forget_database(settings: Settings) -> None:

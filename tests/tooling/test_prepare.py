@@ -154,6 +154,22 @@ def test_a_demo_that_was_broken_off_starts_again(opened, loaded, monkeypatch, tm
         assert db.session.scalars(select(Person.id)).all() == []
 
 
+def test_a_portal_that_was_restored_over_a_broken_demo_is_kept(opened, loaded, tmp_path):
+    real = opened(database_url=f"sqlite:///{tmp_path / 'real.db'}")
+    run(real, "prepare")
+    with real.app_context(), transaction(), factories.filling(db.session):
+        factories.Cluster(name="Our cluster")
+    run(real, "backup", str(tmp_path / "saved.tar.gz"))
+    with patch.object(demo, "load_cluster", side_effect=KeyboardInterrupt):
+        refuse(opened(), "prepare")
+    run(opened(), "restore", str(tmp_path / "saved.tar.gz"))
+    run(opened(), "prepare")
+    with opened().app_context():
+        assert db.session.scalar(select(Cluster.name)) == "Our cluster"
+    assert loaded == []
+    assert not (tmp_path / "demo-unfinished").exists()
+
+
 def test_two_that_start_at_once_take_turns(opened, loaded):
     def start(app: Flask) -> str:
         with app.app_context():
