@@ -4,7 +4,7 @@ import re
 from contextlib import suppress
 from dataclasses import dataclass
 from email.message import EmailMessage
-from ssl import SSLError, create_default_context
+from ssl import CERT_NONE, SSLContext, SSLError, create_default_context
 from typing import TYPE_CHECKING
 from urllib.parse import SplitResult, unquote, urlsplit
 
@@ -110,6 +110,8 @@ def connect(server: SplitResult, patience: Timeouts) -> "SMTP":
             connection.starttls(context=create_default_context())
             encrypted = True
         if server.username:
+            if not encrypted and at_home and hides_sign_in(connection):
+                connection.starttls(context=context_at_home())
             if not encrypted and not at_home:
                 raise Unencrypted("the server does not encrypt, so it is told no password")
             sign_in(connection, unquote(server.username), unquote(server.password or ""))
@@ -117,6 +119,18 @@ def connect(server: SplitResult, patience: Timeouts) -> "SMTP":
         connection.close()
         raise
     return connection
+
+
+def hides_sign_in(connection: "SMTP") -> bool:
+    """Tell whether a server takes no password before the line is encrypted, as on port 587."""
+    return connection.has_extn("starttls") and not connection.has_extn("auth")
+
+
+def context_at_home() -> SSLContext:
+    """Return how to encrypt with this machine itself: nobody certifies the name “localhost”."""
+    context = create_default_context()
+    context.check_hostname, context.verify_mode = False, CERT_NONE
+    return context
 
 
 def sign_in(connection: "SMTP", name: str, password: str) -> None:

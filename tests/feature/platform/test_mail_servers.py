@@ -59,16 +59,14 @@ def serve(certificate):
     """Start a mail server: `serve(tls=True)` encrypts when asked to."""
     running = []
 
-    def start(*, tls):
-        box, more = Postbox(), {}
+    def start(*, tls, insists=False):
+        box, more = Postbox(), {"auth_require_tls": insists}
         if tls:
             context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
             context.load_cert_chain(certificate)
             more["tls_context"] = context
         port = free_port()
-        server = Controller(
-            box, hostname="127.0.0.1", port=port, authenticator=box, auth_require_tls=False, **more
-        )
+        server = Controller(box, hostname="127.0.0.1", port=port, authenticator=box, **more)
         server.start()
         running.append(server)
         return box, f"smtp://portal:p%40ss@127.0.0.1:{port}"
@@ -121,6 +119,12 @@ def test_no_password_is_told_where_all_can_listen(serve, letter):
 
 def test_a_server_on_this_machine_need_not_encrypt(serve, letter):
     box, address = serve(tls=False)
+    smtp.send(letter, address)
+    assert (box.told, len(box.taken)) == ([(b"portal", b"p@ss")], 1)
+
+
+def test_a_server_on_this_machine_may_insist_on_encrypting(serve, letter):
+    box, address = serve(tls=True, insists=True)
     smtp.send(letter, address)
     assert (box.told, len(box.taken)) == ([(b"portal", b"p@ss")], 1)
 
