@@ -13,6 +13,7 @@ from uuid import UUID
 
 import pytest
 from flask import Flask
+from obstore.exceptions import GenericError
 from sqlalchemy import JSON, String, cast, func, select, text, type_coerce
 from sqlalchemy.exc import DBAPIError, IntegrityError
 from sqlalchemy.orm import Session
@@ -470,3 +471,19 @@ def test_replacing_names_who_was_erased_blocked_or_lost_a_role_since(lived_in, t
         "  role in an organisation ended or changed: ola@a.example",
     ]
     assert "undid" not in run(lived_in, "restore", file, "--replace")
+
+
+def test_what_a_restore_undid_is_named_though_the_store_deletes_nothing(lived_in, tmp_path):
+    file = tmp_path / "backup.tar.gz"
+    with lived_in.app_context():
+        engine, store = db.engine, files.store()
+    with Session(engine) as session, factories.filling(session):
+        person = factories.Person(email="per@a.example")
+        session.commit()
+        run(lived_in, "backup", file)
+        person.state = PersonState.BLOCKED
+        session.commit()
+    store.put("organisation/later", b"later")
+    with patch.object(type(store), "delete", side_effect=GenericError("Access denied")):
+        said = refuse(lived_in, "restore", file, "--replace")
+    assert "  blocked: per@a.example" in said

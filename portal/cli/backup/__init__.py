@@ -69,8 +69,10 @@ def restore(file: Path, *, replace: bool) -> None:
         with _tables(file, manifest) as tables:
             schema.bring_up_to_date()
             revoked = revocations.read_revoked(engine)
-            load.restore(file, manifest, tables, engine=engine, store=store, replace=replace)
-    _warn_of(list(revocations.find_undone(engine, revoked)))
+            try:
+                load.restore(file, manifest, tables, engine=engine, store=store, replace=replace)
+            finally:  # the store may fail after the rows are back, and a second try knows of none
+                _warn_of(list(revocations.find_undone(engine, revoked)))
     if index.is_missing() or manifest.revision != migration.newest_revision():
         index.rebuild()
     click.echo(f"Restored {_sizes(manifest)} from {file}.")
