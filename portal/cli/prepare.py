@@ -3,6 +3,7 @@
 import fcntl
 import json
 import os
+import stat
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -100,6 +101,8 @@ def welcome(settings: Settings) -> str:
     """Return what to print once the portal answers."""
     lines = [f"\nThe portal is at {settings.base_url} and Ctrl-C ends it."]
     lines.append(f"Its instance folder is {settings.instance}")
+    if settings.instance.stat().st_mode & stat.S_IXOTH:  # one that was made beforehand
+        lines.append("Every user of this machine can read what is in it: close it with chmod 700.")
     marked = db.session.scalar(select(Cluster.demo))
     if marked is None:
         code = setup.fresh_code(now=clock.now())

@@ -170,6 +170,12 @@ def test_a_portal_that_was_restored_over_a_broken_demo_is_kept(opened, loaded, t
     assert not (tmp_path / "demo-unfinished").exists()
 
 
+@pytest.mark.parametrize(("mode", "is_open"), [(0o755, True), (0o750, False), (0o700, False)])
+def test_an_instance_folder_that_all_can_read_is_named(opened, tmp_path, mode, is_open):
+    tmp_path.chmod(mode)
+    assert ("close it with chmod 700" in run(opened(), "prepare")) is is_open
+
+
 def test_two_that_start_at_once_take_turns(opened, loaded):
     def start(app: Flask) -> str:
         with app.app_context():
