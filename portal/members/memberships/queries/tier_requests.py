@@ -52,9 +52,10 @@ def with_details(rows: Select[TierRequest]) -> TierRequest:
     return present(db.session.scalar(with_all))
 
 
-def latest_request(membership: Membership) -> TierRequest | None:
-    """Return what was asked about a membership last, if anything was."""
-    rows = select(TierRequest).where(TierRequest.membership_id == membership.id)
+def latest_request(membership: Membership, *, actor: Actor | None = None) -> TierRequest | None:
+    """Return what was asked about a membership last; for an `actor`, only if they may see it."""
+    visible = TierRequest.visible_to(actor) if actor else select(TierRequest)
+    rows = visible.where(TierRequest.membership_id == membership.id)
     newest_first = rows.order_by(TierRequest.created_at.desc(), TierRequest.id.desc())
     return db.session.scalar(newest_first.limit(1).options(joinedload(TierRequest.tier)))
 

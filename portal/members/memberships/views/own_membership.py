@@ -58,7 +58,7 @@ def membership(organisation: Organisation) -> ResponseReturnValue:
         organisation=organisation,
         membership=row,
         status=status,
-        tier_request=tier_requests_queries.latest_request(row),
+        tier_request=tier_requests_queries.latest_request(row, actor=current_actor()),
         **following(row),
         **dates(row, status=status),
         **kind(row, status=status),

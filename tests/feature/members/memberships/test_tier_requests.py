@@ -395,3 +395,16 @@ def test_a_blocked_first_approver_is_not_named_while_it_waits(
     browser.press("members.staff_person", "Block", id=first.id)
     page = browser.get("members.tier_request", id=wish.id)
     assert ("First approval" in page.main.text) is granted
+
+
+def test_staff_of_other_roles_do_not_read_what_was_asked_and_answered(
+    browser, make, member, request_tier
+):
+    row = member(YEAR)
+    wish, where = request_tier(row), {"slug": row.organisation.slug}
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.decline_tier_request", {"reason": "Two years unpaid."}, id=wish.id)
+    assert "Two years unpaid." in browser.get("members.membership", **where).main.text
+    browser.sign_in(make.staff("programmes"))
+    for page in ("members.organisation", "members.membership"):
+        assert "Two years unpaid." not in browser.get(page, **where).main.text
