@@ -408,3 +408,21 @@ def test_staff_of_other_roles_do_not_read_what_was_asked_and_answered(
     browser.sign_in(make.staff("programmes"))
     for page in ("members.organisation", "members.membership"):
         assert "Two years unpaid." not in browser.get(page, **where).main.text
+
+
+def test_the_reason_for_declining_is_read_in_the_language_of_the_page(
+    browser, make, member, request_tier
+):
+    row = member(YEAR)
+    wish = request_tier(row)
+    browser.sign_in(make.staff("membership"))
+    reason = {"reason": "Gold is full.", "reason_again": "Gull er fullt."}
+    browser.fill("members.decline_tier_request", reason, id=wish.id)
+    browser.language = "nb"
+    browser.sign_in(make.staff("membership", language="nb"))
+    assert browser.get("members.tier_request", id=wish.id).select("dd.said")[-1].text == (
+        "Gull er fullt."
+    )
+    browser.sign_in(make.colleague(row.organisation, language="nb"))
+    page = browser.get("members.membership", slug=row.organisation.slug)
+    assert page.select_one("dd.said").text == "Gull er fullt."
