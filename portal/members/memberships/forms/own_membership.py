@@ -38,6 +38,12 @@ class ResignForm(BlankForm):
     sure = BooleanField(_("Yes, we give notice"), [InputRequired(_("Tick this if you mean it."))])
 
 
+class StayForm(BlankForm):
+    """Take back the end of a membership that was on the screen."""
+
+    shown = HiddenField()
+
+
 class AskForm(Form):
     """Ask for another year, or for another kind of membership."""
 

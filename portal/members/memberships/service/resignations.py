@@ -30,6 +30,7 @@ from portal.platform.mail import Letter
 
 NOTICE_ALREADY = Sentence(N_("Notice was given already."))
 NO_NOTICE = Sentence(N_("No notice was given."))
+CHANGED = Sentence(N_("Somebody else has changed this since you opened it."))
 
 
 def resign(membership: Membership, why: str, *, actor: Actor, now: datetime) -> None:
@@ -51,10 +52,13 @@ def resign(membership: Membership, why: str, *, actor: Actor, now: datetime) -> 
     notify(membership, partial(write, membership, last, who=actor), now=now)
 
 
-def withdraw_notice(membership: Membership, *, actor: Actor, now: datetime) -> None:
+def withdraw_notice(
+    membership: Membership, *, shown: str | None = None, actor: Actor, now: datetime
+) -> None:
     """Take back that a member leaves: the membership goes on as it was, with its number.
 
     Staff take back also what they entered themselves or an exclusion, and after the last day.
+    `shown` is the reason for the end that the page had.
     """
     if not policy.resigns(actor, membership):
         raise NotAllowed
@@ -63,6 +67,8 @@ def withdraw_notice(membership: Membership, *, actor: Actor, now: datetime) -> N
     over = is_over(membership, now=now)
     if not may_stay(membership, actor=actor, now=now):
         raise Refused(OVER if over else NO_NOTICE)
+    if shown not in (None, membership.end_reason):
+        raise Refused(CHANGED)
     make_way_for(membership, actor=actor, now=now)
     was_told, was_excluded = knows_of_end(membership), membership.end_reason is EndReason.EXCLUDED
     membership.notice_given_on, membership.end_note = None, ""

@@ -11,7 +11,7 @@ from portal.core.dates import months_after
 from portal.members.blueprint import bp
 from portal.members.memberships import policy as memberships_policy
 from portal.members.memberships.forms.applications import InvoicesForm
-from portal.members.memberships.forms.own_membership import AskForm, ResignForm
+from portal.members.memberships.forms.own_membership import AskForm, ResignForm, StayForm
 from portal.members.memberships.queries import (
     benefits,
     exclusions,
@@ -158,10 +158,11 @@ def resign(membership: Membership, form: ResignForm) -> ResponseReturnValue:
 
 
 @bp.post("/organisations/<slug>/membership/withdraw-notice")
-@allows(memberships_policy.resigns, on=tiers.last_membership, form=Form)
-def withdraw_notice(membership: Membership, form: Form) -> ResponseReturnValue:
+@allows(memberships_policy.resigns, on=tiers.last_membership, form=StayForm)
+def withdraw_notice(membership: Membership, form: StayForm) -> ResponseReturnValue:
     """Take back that a member leaves."""
-    resignations.withdraw_notice(membership, actor=current_actor(), now=request_time())
+    shown = form.shown.data or None
+    resignations.withdraw_notice(membership, shown=shown, actor=current_actor(), now=request_time())
     if resignations.has_lapsed(membership, now=request_time()):
         flash(_("It is taken back. The membership counts again once it is renewed."))
     else:

@@ -16,6 +16,7 @@ from portal.models import (
     TierRequest,
     members_on,
 )
+from tests.support.browser import filled_in
 from tests.support.statements import recorded_statements
 
 YEAR, NEXT_YEAR = ("2026-01-01", "2027-01-01"), ("2027-01-01", "2028-01-01")
@@ -248,3 +249,17 @@ def test_a_benefit_is_noted_on_a_day_of_the_kind_before(
     browser.sign_in(make.staff("membership"))
     browser.fill("members.use_benefit", {"used_on": "2025-05-20"}, slug=row.organisation.slug)
     assert session.scalar(select(BenefitUse.benefit_id)) == before.id
+
+
+def test_an_old_button_about_a_notice_takes_no_exclusion_back(staff, another_browser, make, member):
+    make.MembershipTerms(two_exclude=False)
+    row = member(YEAR)
+    where = {"slug": row.organisation.slug}
+    staff.fill("members.resign", {"why": "We move.", "sure": "y"}, **where)
+    button = staff.get("members.membership", **where).find("button", string="Take the notice back")
+    another_browser.sign_in(make.staff("membership"))
+    another_browser.fill("members.exclude", {"reason": "Broke the statutes."}, **where)
+    staff.send("members.withdraw_notice", filled_in(button.parent), expect=409, **where)
+    assert row.end_reason is EndReason.EXCLUDED
+    staff.press("members.membership", "Take the exclusion back", **where)
+    assert row.ends_on is None
