@@ -5,7 +5,7 @@ from typing import Self
 from uuid import UUID
 
 from flask_babel import lazy_gettext as _
-from wtforms import SelectField
+from wtforms import HiddenField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired
 
@@ -48,6 +48,12 @@ class DeferForm(ReasonInBothLanguages):
         if not form.is_submitted():
             form.until.data = today(now=request_time()) + A_WHILE
         return form
+
+
+class ResumeForm(BlankForm):
+    """Take an application up again, from the state that was on the screen."""
+
+    shown = HiddenField()
 
 
 class ApproveForm(Form):

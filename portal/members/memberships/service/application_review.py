@@ -54,6 +54,7 @@ RENEWS_INSTEAD = Sentence(
     N_("They have asked to renew their membership since. Answer that instead.")
 )
 APPLIED_ANEW = Sentence(N_("They have applied anew meanwhile. Go on with that application."))
+CHANGED = Sentence(N_("Somebody else has changed this since you opened it."))
 PAST = Sentence(N_("Choose a day after today."))
 OTHER_DAY = Sentence(
     N_("You approved this already, with another first day. Correct it on the membership’s page.")
@@ -149,12 +150,17 @@ def defer(
     audit.record(MembershipApplicationAction.DEFERRED, row, actor=actor, now=now, about=about)
 
 
-def resume(row: MembershipApplication, *, actor: Actor, now: datetime) -> None:
+def resume(
+    row: MembershipApplication, *, shown: str | None = None, actor: Actor, now: datetime
+) -> None:
     """Take an application up again; the applicants are promised an answer anew.
 
     They are told only if it was declined: when one that was put off goes on, they know.
+    `shown` is the state that the page had.
     """
     lock_application(row)
+    if shown not in (None, row.state):
+        raise Refused(CHANGED)
     declined = row.state is JoiningState.DECLINED
     if declined and open_application(row.organisation):
         raise Refused(APPLIED_ANEW)

@@ -15,6 +15,7 @@ from portal.members.memberships.forms.application_review import (
     AssignForm,
     DeclineForm,
     DeferForm,
+    ResumeForm,
 )
 from portal.members.memberships.queries import application_queue, prices
 from portal.members.memberships.queries import applications as applications_queries
@@ -30,7 +31,6 @@ from portal.platform.language import localized_text
 from portal.web import exports
 from portal.web.access import allows, current_actor, request_time, signed_in
 from portal.web.flashes import flash_read_by
-from portal.web.forms.form import Form
 
 
 def read_filter() -> ApplicationFilter:
@@ -169,10 +169,13 @@ def defer_joining(row: MembershipApplication, form: DeferForm) -> ResponseReturn
 
 
 @bp.post("/admin/joining/<uuid:id>/resume")
-@allows(memberships_policy.handles_application, on=applications_queries.application, form=Form)
-def resume_joining(row: MembershipApplication, form: Form) -> ResponseReturnValue:
+@allows(
+    memberships_policy.handles_application, on=applications_queries.application, form=ResumeForm
+)
+def resume_joining(row: MembershipApplication, form: ResumeForm) -> ResponseReturnValue:
     """Take an application up again before its day."""
-    application_review.resume(row, actor=current_actor(), now=request_time())
+    shown = form.shown.data or None
+    application_review.resume(row, shown=shown, actor=current_actor(), now=request_time())
     flash(_("It is back in the queue."))
     return redirect_to_application(row)
 

@@ -150,3 +150,16 @@ def test_a_copy_follows_an_application_only_while_its_applicant_binds_the_compan
     assert "later" not in str(copied)
     assert (copied["state"], copied["decided_at"]) == (None, None)
     assert copied["answers"] == ({"why": "We make robots."} if sent else None)
+
+
+def test_an_old_button_does_not_take_up_what_a_colleague_declined_since(
+    browser, another_browser, make, submission, staff
+):
+    browser.sign_in(staff)
+    browser.fill("members.defer_joining", {"reason": "The board meets."}, id=submission.id)
+    page = browser.get("members.handle_joining", id=submission.id)
+    old = filled_in(page.find("button", string="Take up again").parent)
+    another_browser.sign_in(make.staff("membership"))
+    another_browser.fill("members.decline_joining", {"reason": "No."}, id=submission.id)
+    browser.send("members.resume_joining", old, id=submission.id, expect=409)
+    assert (submission.state, submission.reason) == (JoiningState.DECLINED, "No.")
