@@ -36,6 +36,7 @@ class ResignForm(BlankForm):
         description=_("We read it to learn from it. Nobody else but your own people does."),
     )
     sure = BooleanField(_("Yes, we give notice"), [InputRequired(_("Tick this if you mean it."))])
+    shown = HiddenField()
 
 
 class StayForm(BlankForm):

@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 from functools import partial
 from typing import Protocol
 
-from portal.core.errors import NotAllowed, Refused
+from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.audit_actions import MemberAction
@@ -30,11 +30,19 @@ from portal.platform.mail import Letter
 
 NOTICE_ALREADY = Sentence(N_("Notice was given already."))
 NO_NOTICE = Sentence(N_("No notice was given."))
+OTHER_DAY = Sentence(
+    N_("The last day has changed since you opened this page. Read it once more, then send.")
+)
 CHANGED = Sentence(N_("Somebody else has changed this since you opened it."))
 
 
-def resign(membership: Membership, why: str, *, actor: Actor, now: datetime) -> None:
-    """Give notice for a member: the membership ends when the statutes say."""
+def resign(
+    membership: Membership, why: str, *, shown: str | None = None, actor: Actor, now: datetime
+) -> None:
+    """Give notice for a member: the membership ends when the statutes say.
+
+    `shown` is the first day without membership that the page went by.
+    """
     if not policy.resigns(actor, membership):
         raise NotAllowed
     lock_membership(membership, now=now)
@@ -44,6 +52,8 @@ def resign(membership: Membership, why: str, *, actor: Actor, now: datetime) -> 
     ends_on = memberships.resignation_takes_effect(
         periods_of(membership), given_on, terms=terms.terms()
     )
+    if shown not in (None, ends_on.isoformat()):
+        raise Mistake("sure", OTHER_DAY)
     membership.notice_given_on, membership.end_note = given_on, why
     membership.ends_on, membership.end_reason = ends_on, EndReason.RESIGNED
     record(MemberAction.RESIGNED, membership, note=why, actor=actor, now=now)

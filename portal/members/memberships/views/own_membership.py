@@ -143,18 +143,25 @@ def permissions(row: Membership, organisation: Organisation) -> dict[str, bool]:
 def resign(membership: Membership, form: ResignForm) -> ResponseReturnValue:
     """Give notice for a member."""
     if not form.accepted:
-        given_on = cluster.today(now=request_time())
-        ends_on = memberships.resignation_takes_effect(
-            membership.periods, given_on, terms=terms_queries.terms()
-        )
-        page, at_once = "members/memberships/resign.html", ends_on <= given_on
-        return form.page(page, membership=membership, ends_on=ends_on, at_once=at_once)
-    resignations.resign(membership, form.why.data or "", actor=current_actor(), now=request_time())
+        return notice_page(membership, form)
+    why, shown = form.why.data or "", form.shown.data or None
+    resignations.resign(membership, why, shown=shown, actor=current_actor(), now=request_time())
     if resignations.is_over(membership, now=request_time()):
         flash(_("Notice is given, and the membership has ended."))
     else:
         flash(_("Notice is given. You can take it back until the membership ends."))
     return redirect_to_membership(membership)
+
+
+def notice_page(membership: Membership, form: ResignForm) -> ResponseReturnValue:
+    """Show when a notice would end a membership, and let the form remember it."""
+    given_on = cluster.today(now=request_time())
+    ends_on = memberships.resignation_takes_effect(
+        membership.periods, given_on, terms=terms_queries.terms()
+    )
+    form.shown.render_kw = {"value": ends_on.isoformat()}
+    page, at_once = "members/memberships/resign.html", ends_on <= given_on
+    return form.page(page, membership=membership, ends_on=ends_on, at_once=at_once)
 
 
 @bp.post("/organisations/<slug>/membership/withdraw-notice")

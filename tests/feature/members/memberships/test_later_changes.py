@@ -263,3 +263,19 @@ def test_an_old_button_about_a_notice_takes_no_exclusion_back(staff, another_bro
     assert row.end_reason is EndReason.EXCLUDED
     staff.press("members.membership", "Take the exclusion back", **where)
     assert row.ends_on is None
+
+
+def test_no_notice_is_given_for_another_last_day_than_was_read(browser, make, member, time_machine):
+    time_machine.move_to("2027-01-10T09:00:00+01:00", tick=False)
+    row = member(YEAR)
+    where = {"slug": row.organisation.slug}
+    browser.sign_in(make.colleague(row.organisation))
+    page = browser.get("members.resign", **where)
+    assert "The membership ends at once." in page.main.text
+    answers = filled_in(page.select_one("main form")) | {"why": "We move.", "sure": "y"}
+    make.MembershipPeriod(membership=row, from_on=NEW_YEAR, to_on=date(2028, 1, 1))
+    page = browser.send("members.resign", answers, expect=422, **where)
+    assert "The last day of membership is 31 December 2027." in page.main.text
+    assert row.ends_on is None
+    browser.send("members.resign", filled_in(page.select_one("main form")), **where)
+    assert (row.ends_on, row.end_note) == (date(2028, 1, 1), "We move.")
