@@ -161,14 +161,17 @@ def changes_on(
     former: dict[UUID, list[FormerSuspension]] = {}
     for each in status_changes.former_suspensions([row.id for row in rows]):
         former.setdefault(each.membership_id, []).append(each)
-    days = (day - timedelta(days=1), announced_grace()), (day, cluster.grace())
+    told_by = announced_grace()
+    days = (day - timedelta(days=1), told_by), (day, told_by), (day, cluster.grace())
     for row in rows:
         rested = former.get(row.id, [])
-        before, after = (
+        before, as_told, after = (
             memberships_rules.status(row, row.periods, today=each, grace=grace, former=rested)
             for each, grace in days
         )
-        if turn := status_change(row, before, after, day=day):
+        turn = status_change(row, before, after, day=day)
+        # Other days of grace may undo a change that was told earlier on the same day.
+        if turn := turn or status_change(row, as_told, after, day=day):
             yield row, turn
 
 

@@ -183,3 +183,13 @@ def test_who_was_suspended_long_ago_is_told_as_others_are(session, make, member,
     make.FormerSuspension(membership_id=row.id, from_on=date(2025, 3, 1), to_on=date(2025, 6, 1))
     on("2026-01-01")
     assert session.execute(TOLD).all() == [("renewal_due", date(2026, 1, 1))]
+
+
+def test_who_counts_again_on_the_day_of_lapsing_is_told(make, member, on, letters):
+    terms = make.MembershipTerms(grace_days=60)
+    chair = make.colleague(member(("2025-01-01", "2026-01-01")).organisation, "representative")
+    for day, grace in (("01", 60), ("02", 60), ("02", 90), ("02", 90), ("03", 90)):
+        terms.grace_days = grace
+        on(f"2026-03-{day}")
+    told = sorted(letter.subject.split()[-1] for letter in letters(chair.email))
+    assert told == ["again", "lapsed"]
