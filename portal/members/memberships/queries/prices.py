@@ -6,7 +6,7 @@ from datetime import date
 from typing import TypeVar
 from uuid import UUID
 
-from sqlalchemy import String, or_, select, true, type_coerce
+from sqlalchemy import String, exists, or_, select, true, type_coerce
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
@@ -126,8 +126,14 @@ def is_used(price: TierPrice) -> bool:
     )
     if price.to_on is not None:
         rows = rows.where(MembershipPeriod.from_on < price.to_on)
-    if price.band is not PriceBand.ANY:
-        rows = rows.where(type_coerce(Organisation.size, String) == price.band.value)
+    size = type_coerce(Organisation.size, String)
+    has_own_price = exists().where(
+        TierPrice.tier_id == price.tier_id,
+        type_coerce(TierPrice.band, String) == size,
+        TierPrice.from_on <= MembershipPeriod.from_on,
+        or_(TierPrice.to_on.is_(None), TierPrice.to_on > MembershipPeriod.from_on),
+    )
+    rows = rows.where(~has_own_price if price.band is PriceBand.ANY else size == price.band.value)
     return db.session.scalar(rows.limit(1)) is not None
 
 

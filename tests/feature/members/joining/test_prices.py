@@ -189,3 +189,17 @@ def test_a_price_is_new_by_the_clusters_day(at, browser, make, gold, hour, statu
     price = make.TierPrice(tier=gold, from_on=date(2026, 1, 1), created_at=entered)
     browser.sign_in(make.staff("membership"))
     browser.send("members.take_away_price", id=price.id, expect=status)
+
+
+@pytest.mark.parametrize(("size", "status"), [("micro", 302), ("large", 409)])
+def test_a_period_with_a_price_for_its_size_does_not_keep_that_for_any(
+    browser, make, gold, staff, size, status
+):
+    first = today() + timedelta(days=30)
+    make.TierPrice(tier=gold, band=PriceBand.MICRO)
+    typed = make.TierPrice(tier=gold, from_on=first)
+    membership = make.Membership(organisation=make.Organisation(size=size))
+    span = {"from_on": first, "to_on": first + timedelta(days=365)}
+    make.MembershipPeriod(membership=membership, tier=gold, **span)
+    browser.sign_in(staff)
+    browser.send("members.take_away_price", id=typed.id, expect=status)
