@@ -121,11 +121,14 @@ def status_of(membership: Membership, *, now: datetime) -> MembershipStatus:
 
 
 def announce_return(membership: Membership, from_on: date, *, now: datetime) -> None:
-    """Tell a lapsed member that it counts again from a past day, which the job does not look at."""
-    if (
-        from_on < cluster.today(now=now)
-        and status_of(membership, now=now) in STANDS[Turn.REINSTATED]
-    ):
+    """Tell a lapsed member that it counts again, where the job sees no change.
+
+    That is from a past day, or from the very day on which it was told that it lapsed.
+    """
+    today = cluster.today(now=now)
+    told = status_changes.notified_changes([membership.id], today)
+    is_unseen = from_on < today or (from_on == today and (membership.id, Turn.LAPSED) in told)
+    if is_unseen and status_of(membership, now=now) in STANDS[Turn.REINSTATED]:
         note_return(membership, from_on, now=now)
         mail.queue(*letters([(membership, Turn.REINSTATED)], now=now))
 

@@ -193,3 +193,18 @@ def test_who_counts_again_on_the_day_of_lapsing_is_told(make, member, on, letter
         on(f"2026-03-{day}")
     told = sorted(letter.subject.split()[-1] for letter in letters(chair.email))
     assert told == ["again", "lapsed"]
+
+
+def test_who_is_started_anew_on_the_day_of_lapsing_is_told(
+    browser, make, member, silver, on, letters
+):
+    company = member(("2025-01-01", "2026-01-01")).organisation
+    chair = make.colleague(company, "representative")
+    for day in ("2026-03-01", "2026-03-02"):
+        on(day)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.start_membership", {"tier": str(silver.id)}, slug=company.slug)
+    for day in ("2026-03-02", "2026-03-03"):
+        on(day)
+    told = sorted(letter.subject.split()[-1] for letter in letters(chair.email))
+    assert told == ["again", "lapsed"]
