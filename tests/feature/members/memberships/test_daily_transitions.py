@@ -208,3 +208,12 @@ def test_who_is_started_anew_on_the_day_of_lapsing_is_told(
         on(day)
     told = sorted(letter.subject.split()[-1] for letter in letters(chair.email))
     assert told == ["again", "lapsed"]
+
+
+def test_who_gets_more_days_on_the_eve_of_lapsing_hears_of_neither(make, member, on, letters):
+    terms = make.MembershipTerms(grace_days=60)
+    chair = make.colleague(member(("2025-01-01", "2026-01-01")).organisation, "representative")
+    for day, grace in (("01", 60), ("02", 90), ("03", 90)):
+        terms.grace_days = grace
+        on(f"2026-03-{day}")
+    assert letters(chair.email) == []
