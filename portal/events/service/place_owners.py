@@ -30,14 +30,12 @@ def claim_places(person: Person, *, now: datetime) -> None:
     """Give somebody the places of their addresses, those that are proven.
 
     The version grows, so that a colleague who is being put in their place at this moment is not
-    taken for them. What they gave up when they left a company stays the company's, until it
-    gives them the place again.
+    taken for them. What anybody gave up when they left a company stays the company's, until it
+    gives the place to somebody.
     """
     if person.verified_at is None or person.verified_at > now:
         return
-    gave_up = exists().where(
-        FormerDelegate.delegate_id == Delegate.id, FormerDelegate.person_id == person.id, ~PASSED_ON
-    )
+    gave_up = exists().where(FormerDelegate.delegate_id == Delegate.id, ~PASSED_ON)
     proven = select(EmailAddress.address).where(
         EmailAddress.person_id == person.id, EmailAddress.verified_at.is_not(None)
     )

@@ -98,3 +98,12 @@ def test_a_place_given_up_on_leaving_stays_the_companys(app, session, make, plac
     with app.app_context(), transaction():
         claim_places(db.session.get_one(Person, id), now=now)
     assert (holder_of(session, place), holder_of(session, other)) == (None, id)
+
+
+def test_a_vacant_place_is_not_claimed_by_who_takes_over_its_address(app, session, make, place):
+    left, id, now = make.Person(), make.Person(email=place.email).id, clock.now()
+    session.add(FormerDelegate(delegate_id=place.id, person_id=left.id, left_at=now, sequence=1))
+    session.commit()
+    with app.app_context(), transaction():
+        claim_places(db.session.get_one(Person, id), now=now)
+    assert holder_of(session, place) is None
