@@ -3,7 +3,7 @@
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import exists, select, update
+from sqlalchemy import ColumnElement, exists, false, or_, select, update
 
 from portal.events.audit_actions import DelegateAction
 from portal.events.mails.delegates import vacancy_letter
@@ -18,6 +18,8 @@ from portal.models import (
     EmailAddress,
     Event,
     FormerDelegate,
+    MergeRecord,
+    MergeState,
     Organisation,
     Person,
 )
@@ -54,7 +56,8 @@ def give_up_places(person_id: UUID, organisation_id: UUID, *, now: datetime) -> 
     if ended_in_merge(person_id, organisation_id):
         return
     address = select(Person.email).where(Person.id == person_id).scalar_subquery()
-    unproven = Delegate.person_id.is_(None) & (Delegate.email == address) & ~IS_VACANT
+    names_them = (Delegate.email == address) | of_merged_accounts(person_id)
+    unproven = Delegate.person_id.is_(None) & names_them & ~IS_VACANT
     theirs = (
         select(Delegate)
         .join(Event, Event.id == Delegate.event_id)
@@ -73,6 +76,20 @@ def give_up_places(person_id: UUID, organisation_id: UUID, *, now: datetime) -> 
         save_former_holder(delegate, person_id, now=now)
         people = people_who_bind(organisation_id, now=now)
         mail.queue(*(vacancy_letter(delegate, person) for person in people))
+
+
+def of_merged_accounts(person_id: UUID) -> ColumnElement[bool]:
+    """Return the condition for places booked for somebody's other accounts before their merge."""
+    merged = (
+        select(Person, MergeRecord.answered_at)
+        .join(MergeRecord, MergeRecord.lost_person_id == Person.id)
+        .where(Person.merged_into_id == person_id, MergeRecord.state == MergeState.DONE)
+    )
+    booked = (
+        Delegate.email.in_(former_addresses(account)) & (Delegate.created_at <= merged_at)
+        for account, merged_at in db.session.execute(merged).all()
+    )
+    return or_(false(), *booked)
 
 
 def follow_rename(organisation_id: UUID, *, now: datetime) -> None:
