@@ -129,7 +129,7 @@ def to_delegate(
     To whom a place is offered, the button leads to where it is answered, without signing in. Who
     has no account sees and withdraws their registration by the link alone.
     """
-    has_account = delegate.person is not None
+    has_account = delegate.person is not None and delegate.person.merged_into_id is None
     path = f"/events/delegates/{delegate.id}" if has_account else own_link(delegate)
     button = OPEN_OWN
     if delegate.state is DelegateState.OFFERED:

@@ -205,7 +205,7 @@ def is_blocked(delegate: Delegate) -> bool:
 def current_address(delegate: Delegate) -> str:
     """Return the address of a place, unless its holder has moved on or letters come back."""
     person, address = delegate.person, delegate.email
-    if person is None or address == person.email:
+    if person is None or person.merged_into_id or address == person.email:
         return address
     in_use = exists().where(
         EmailAddress.person_id == person.id,

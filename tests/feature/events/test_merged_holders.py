@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import Affiliation, OutgoingMail
+from portal.models import Affiliation, Delegate, OutgoingMail
 from tests.factories.base import days
 from tests.feature.governance.merges import merge_people
 
@@ -36,3 +36,26 @@ def test_who_leaves_gives_up_the_place_of_their_merged_account(
     browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)
     [letter] = letters_to(session, boss.email, "Who comes to")
     assert ticket.event.title_en in letter
+
+
+def test_who_is_registered_again_after_a_merge_is_told(app, browser, session, make, duplicate):
+    place = make.delegate(make.ticket(make.Event(), 9), "withdrawn", person=duplicate, email=OLD)
+    merge_people(app, session, make, make.Person(), duplicate)
+    browser.sign_in(make.staff("events"))
+    browser.fill("events.reinstate", id=place.id)
+    assert session.scalars(select(Delegate.email).filter_by(state="confirmed")).all() == [OLD]
+    assert len(letters_to(session, OLD, "You have a place")) == 1
+
+
+def test_a_message_after_the_event_reaches_a_merged_account(app, browser, session, make, duplicate):
+    event = make.Event(
+        starts_at=days(-3), ends_at=days(-2), registration_opens_at=days(-9),
+        registration_closes_at=days(-4),
+    )  # fmt: skip
+    place = make.delegate(make.ticket(event, 9), person=duplicate, email=OLD)
+    merge_people(app, session, make, make.Person(), duplicate)
+    browser.sign_in(make.staff("events"))
+    words = {"subject": "Slides", "text": "Here they are.", "ids": str(place.id)}
+    browser.send("events.message_delegates", words, slug=event.slug)
+    [letter] = letters_to(session, OLD, "Slides")
+    assert "/events/delegates/" not in letter, "nobody can sign in with that account"
