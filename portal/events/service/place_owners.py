@@ -116,7 +116,10 @@ def end_with_account(person: Person, *, now: datetime) -> None:
 
     What a company booked stays the company's.
     """
-    detached = Delegate.person_id.is_(None) & Delegate.email.in_(former_addresses(person))
+    merge = select(MergeRecord.id).filter_by(lost_person_id=person.id, state=MergeState.DONE)
+    # A merge ends an account too: it keeps the places, and has no former addresses before its end.
+    addresses = former_addresses(person) if db.session.scalar(merge) else [person.email]
+    detached = Delegate.person_id.is_(None) & Delegate.email.in_(addresses)
     own = (
         select(Delegate)
         .join(Event, Event.id == Delegate.event_id)

@@ -6,6 +6,7 @@ from sqlalchemy import select
 from portal.events.jobs import notify_delegates
 from portal.models import Affiliation, OutgoingMail
 from tests.support.browser import data_to_submit
+from tests.support.erasure import erase
 
 
 @pytest.mark.parametrize(
@@ -73,3 +74,10 @@ def test_erasing_who_took_over_an_address_leaves_the_place_of_its_former_owner(
     unclaimed = make.delegate(make.ticket(make.Event(), 9), name="Ola Vik", email=address)
     erase_on_request(make.Person(email=address))
     assert (karis.name, unclaimed.name) == ("Kari Nes", "Former member")
+
+
+def test_an_erasure_frees_a_place_that_the_account_never_claimed(app, session, make):
+    kari = make.Person(verified_at=None)
+    place = make.guest(make.ticket(make.Event(), 1), email=kari.email)
+    erase(app, session, kari)
+    assert (place.name, place.state) == ("Former member", "withdrawn")
