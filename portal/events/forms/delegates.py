@@ -47,7 +47,7 @@ from portal.platform.auth.who import current_actor, request_time
 from portal.platform.versions import short_hash
 from portal.web.forms.choices import as_id
 from portal.web.forms.fields import MarkedText, MaxLength, Prose, Trimmed
-from portal.web.forms.form import BlankForm, Form
+from portal.web.forms.form import BlankForm, Form, SeenFingerprint
 from portal.web.forms.reasons import ReasonInBothLanguages
 
 REASON = MaxLength(1000)
@@ -88,6 +88,7 @@ class DetailsForm(Form):
     """The spelling of a name, a title, a number: the person stays the same."""
 
     seen = HiddenField()
+    seen_details = SeenFingerprint()
     name = Trimmed(_("Name"), validators=[InputRequired(_("Write the name.")), LINE], render_kw=OFF)
     title = Trimmed(_("Job title"), validators=[LINE], render_kw=OFF)
     phone = phone_field()
@@ -104,7 +105,14 @@ class DetailsForm(Form):
         form = cls(obj=delegate, purchase_reference=reference, seen=short_hash(delegate.email))
         if not (delegate.price_ore and policy.binds(current_actor(), delegate)):
             del form.purchase_reference
+        saved = queries.details_of(delegate, with_reference="purchase_reference" in form)
+        form.seen_details.current = short_hash(saved)
         return form
+
+    def clash(self, clash: Clash) -> None:
+        """Show what was saved meanwhile; sending again replaces that."""
+        super().clash(clash)
+        self.seen_details.data = short_hash(clash.theirs)
 
 
 class SubstituteForm(Form):

@@ -216,6 +216,14 @@ def current_address(delegate: Delegate) -> str:
     return address if is_read else person.email
 
 
+def details_of(delegate: Delegate, *, with_reference: bool) -> dict[str, str]:
+    """Return what can be corrected of a place, by the field of its form."""
+    details = {"name": delegate.name, "title": delegate.title, "phone": delegate.phone}
+    if with_reference:
+        details["purchase_reference"] = delegate.registration.purchase_reference
+    return details
+
+
 def holder_has_left(delegate: Delegate, *, now: datetime) -> bool:
     """Tell whether the holder of a place has left its organisation, also after it ended."""
     person_id, company_id = delegate.person_id, delegate.organisation_id

@@ -9,13 +9,14 @@ from sqlalchemy import func, select
 from uuid_utils.compat import uuid7
 
 from portal.core.addresses import email_address
-from portal.core.errors import Mistake, NotAllowed, Refused
+from portal.core.errors import Clash, Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Bilingual, Sentence, list_names
 from portal.events import policy, rules
 from portal.events.audit_actions import DelegateAction
 from portal.events.mails import delegates as letters
 from portal.events.queries.delegates import (
     current_address,
+    details_of,
     holder_has_left,
     is_given_up,
     owners_of,
@@ -292,6 +293,7 @@ def correct(
     title: str,
     purchase_reference: str | None = None,
     seen: str = "",
+    seen_details: str = "",
     actor: Actor,
     now: datetime,
 ) -> None:
@@ -302,6 +304,9 @@ def correct(
     registrations.check_name(name, field="name")
     if delegate.state not in ACTIVE_STATES:
         raise Refused(HAS_ENDED)
+    saved = details_of(delegate, with_reference=purchase_reference is not None)
+    if seen_details and seen_details != short_hash(saved):
+        raise Clash(saved, version=delegate.version)
     if purchase_reference is not None:
         require_right(delegate, policy.binds, actor=actor, now=now)
         correct_reference(delegate.registration, purchase_reference)

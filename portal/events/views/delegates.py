@@ -183,7 +183,7 @@ def change_ticket(delegate: Delegate, form: ChangeTicketForm) -> ResponseReturnV
 def correct(delegate: Delegate, form: DetailsForm) -> ResponseReturnValue:
     """Mend the spelling of a name, a title or a number."""
     if form.accepted:
-        names = ("name", "title", "phone", "purchase_reference", "seen")
+        names = ("name", "title", "phone", "purchase_reference", "seen", "seen_details")
         arguments = {name: form[name].data or "" for name in names if name in form}
         service.correct(delegate, **arguments, actor=current_actor(), now=request_time())
         return redirect_with_message(delegate.id, _("Saved."))
