@@ -73,6 +73,17 @@ class ReasonForm(ReasonInBothLanguages, BlankForm):
     )
 
 
+class RejectForm(ReasonForm):
+    """Why staff do not approve a request for a ticket."""
+
+    seen = HiddenField()
+
+    @classmethod
+    def about(cls, delegate: Delegate) -> Self:
+        """Remember which ticket is asked for."""
+        return cls(seen=str(delegate.ticket_id))
+
+
 class CancelForm(ReasonForm):
     """Why staff take a place away from whoever holds it."""
 

@@ -90,15 +90,19 @@ def approve(
     """Let somebody come: into a place when there is one and nobody waits, else onto the list."""
     event = lock_event_of(delegate)
     waiting, move = fill_places(event, now=now), "approve"
-    requested = delegate.state is DelegateState.REQUESTED
-    if requested and seen_ticket and seen_ticket != str(delegate.ticket_id):
-        raise Refused(OTHER_TICKET)
-    if requested and not is_free(delegate.ticket.quotas, waiting):
+    require_ticket(delegate, seen_ticket)
+    if delegate.state is DelegateState.REQUESTED and not is_free(delegate.ticket.quotas, waiting):
         move = "wait"
         join_waiting_list([delegate], event, now=now)
     step = make_step(delegate, move, actor=actor, now=now)
     record_action(DelegateAction.APPROVED, delegate, actor=actor, now=now, step=step)
     mail.queue(*letters.approval_letters(delegate))
+
+
+def require_ticket(delegate: Delegate, seen: str | None) -> None:
+    """Refuse a decision on a request that is for another ticket than the one that was `seen`."""
+    if delegate.state is DelegateState.REQUESTED and seen and seen != str(delegate.ticket_id):
+        raise Refused(OTHER_TICKET)
 
 
 def approve_all(
@@ -129,10 +133,12 @@ def reject(
     actor: Actor,
     now: datetime,
     by_language: Bilingual | None = None,
+    seen_ticket: str | None = None,
 ) -> None:
     """Tell somebody that they cannot come, and why."""
     require_reason(reason)
     lock_event_of(delegate)
+    require_ticket(delegate, seen_ticket)
     step = make_step(
         delegate, "reject", reason=reason, by_language=by_language, actor=actor, now=now
     )

@@ -22,8 +22,8 @@ from portal.events.forms.delegates import (
     CountAgainForm,
     DetailsForm,
     MessageForm,
-    ReasonForm,
     ReinstateForm,
+    RejectForm,
     SubstituteForm,
 )
 from portal.events.presentation.waiting_list import delegate_status, describe_state, full_quotas
@@ -216,12 +216,13 @@ def approve(delegate: Delegate) -> ResponseReturnValue:
 
 
 @bp.route("/delegates/<uuid:id>/reject", methods=["GET", "POST"])
-@allows(policy.looks_after, on=queries.delegate, form=ReasonForm)
-def reject(delegate: Delegate, form: ReasonForm) -> ResponseReturnValue:
+@allows(policy.looks_after, on=queries.delegate, form=RejectForm)
+def reject(delegate: Delegate, form: RejectForm) -> ResponseReturnValue:
     """Do not let somebody come, and say why."""
     if form.accepted:
         service.reject(
             delegate,
+            seen_ticket=form.seen.data,
             reason=form.reason.data or "",
             by_language=form.reason_by_language(),
             actor=current_actor(),

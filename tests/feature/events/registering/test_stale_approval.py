@@ -29,3 +29,17 @@ def test_a_ticket_changed_meanwhile_is_not_approved(browser, another_browser, ma
     assert delegate.state == "requested"
     approve(open_form(), 302)
     assert (delegate.state, delegate.ticket) == ("confirmed", scarce)
+
+
+def test_a_ticket_changed_meanwhile_is_not_turned_down(browser, make):
+    event = make.Event()
+    scarce, plain = make.ticket(event, 1), make.ticket(event, 50)
+    delegate = make.delegate(scarce, "requested")
+    browser.sign_in(make.staff("events"))
+    opened = data_to_submit(browser.get("events.reject", id=delegate.id).select_one("main form"))
+    browser.fill("events.change_ticket", {"ticket_id": str(plain.id)}, id=delegate.id)
+    why = {"reason": "The stand is full."}
+    refusal = browser.send("events.reject", opened | why, id=delegate.id, expect=409)
+    assert "The ticket was changed since you opened this page." in refusal.text
+    browser.fill("events.reject", why, id=delegate.id)
+    assert delegate.state == "rejected"
