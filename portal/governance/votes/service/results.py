@@ -111,8 +111,9 @@ def enter_counts(ballot: Ballot, counts: Counts, *, actor: Actor, now: datetime)
     require_closed(ballot, actor=actor, now=now)
     require_possible(ballot, counts)
     is_same = all(option.votes == counts.votes.get(option.id, 0) for option in ballot.options)
-    is_saved = is_same and (ballot.used_votes, ballot.notes) == (counts.used, counts.notes)
-    if counts.seen and counts.seen != written_counts(ballot) and not is_saved:
+    if is_same and (ballot.used_votes, ballot.notes) == (counts.used, counts.notes):
+        return
+    if counts.seen and counts.seen != written_counts(ballot):
         raise Clash(saved_counts(ballot), version=ballot.version)
     ballot.used_votes, ballot.notes = counts.used, counts.notes
     ballot.first_certified_by_id = ballot.first_certified_at = None
@@ -182,6 +183,9 @@ def draw_lots(ballot: Ballot, drawn: Collection[UUID], *, actor: Actor, now: dat
         raise Refused(NOBODY_TIED)
     if len(drawn) != result.left or not set(drawn) <= {option.id for option in result.tied}:
         raise Mistake("drawn", Sentence(DRAW_SOME, {"left": result.left}))
+    before = [option.id for option in ballot.options if option.drawn]
+    if set(before) == set(drawn):  # whoever certified these lots still has
+        return
     for option in ballot.options:
         option.drawn = option.id in drawn
     ballot.first_certified_by_id = ballot.first_certified_at = None

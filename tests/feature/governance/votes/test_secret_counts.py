@@ -7,7 +7,7 @@ from portal.models import BallotKind, BallotState, BodySeat, OutgoingMail
 from tests.factories.base import days
 from tests.support.browser import data_to_submit
 
-COUNTS = "governance.enter_counts"
+COUNTS, LOTS = "governance.enter_counts", "governance.draw_lots"
 
 
 @pytest.fixture
@@ -166,3 +166,14 @@ def test_lots_are_not_drawn_anew_after_the_protocol_is_certified(browser, make, 
         browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
     browser.send("governance.draw_lots", {"drawn": second.id}, id=ballot.id, expect=409)
     assert (first.drawn, second.drawn) == (True, False)
+
+
+@pytest.mark.parametrize("page", [COUNTS, LOTS])
+def test_saving_the_same_again_leaves_the_first_signature(browser, election, page):
+    ballot = election(1)
+    answers = {COUNTS: counts(5, 5, 0, 0), LOTS: {"drawn": ballot.options[0].id}}
+    for step in (COUNTS, LOTS):
+        browser.fill(step, answers[step], id=ballot.id)
+    browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
+    browser.fill(page, answers[page], id=ballot.id)
+    assert ballot.first_certified_by_id
