@@ -74,11 +74,18 @@ class LotsForm(Form):
     drawn = TickField(
         _("Who was drawn?"), coerce=as_id, validators=[InputRequired(_("Choose who was drawn."))]
     )
+    seen = HiddenField()
 
     @classmethod
     def about(cls, ballot: Ballot) -> Self:
         """Offer those who have as many votes as each other, once the vote is closed."""
-        form = cls()
+        form = cls(seen=written_counts(ballot))
         tied = read_elected(ballot).tied if is_counted(ballot, now=request_time()) else ()
         form.drawn.choices = [SelectChoice(option.id, name_option(option)) for option in tied]
         return form
+
+    def show(self, ballot: Ballot) -> Self:
+        """Remember that the lots which a colleague entered are on the screen now, if they are."""
+        if self.theirs:
+            self.seen.data = written_counts(ballot)
+        return self

@@ -175,8 +175,10 @@ def read_elected(ballot: Ballot) -> ElectionResult[BallotOption]:
     return result.elected if result else ElectionResult(elected=())
 
 
-def draw_lots(ballot: Ballot, drawn: Collection[UUID], *, actor: Actor, now: datetime) -> None:
-    """Enter whom the lots gave the last seats."""
+def draw_lots(
+    ballot: Ballot, drawn: Collection[UUID], *, seen: str | None = None, actor: Actor, now: datetime
+) -> None:
+    """Enter whom the lots gave the last seats. `seen` is the `written_counts` of the form."""
     require_closed(ballot, actor=actor, now=now)
     result = read_elected(ballot)
     if not result.tied:
@@ -186,6 +188,8 @@ def draw_lots(ballot: Ballot, drawn: Collection[UUID], *, actor: Actor, now: dat
     before = [option.id for option in ballot.options if option.drawn]
     if set(before) == set(drawn):  # whoever certified these lots still has
         return
+    if before and seen and seen != written_counts(ballot):
+        raise Clash({"drawn": before}, version=ballot.version)
     for option in ballot.options:
         option.drawn = option.id in drawn
     ballot.first_certified_by_id = ballot.first_certified_at = None

@@ -63,8 +63,9 @@ def enter_counts(ballot: Ballot, form: CountsForm) -> ResponseReturnValue:
 def draw_lots(ballot: Ballot, form: LotsForm) -> ResponseReturnValue:
     """Enter whom the lots gave the last seats."""
     if not form.accepted:
-        return form.page("governance/votes/lots.html", ballot=ballot)
-    service.draw_lots(ballot, form.drawn.data, actor=current_actor(), now=request_time())
+        return form.show(ballot).page("governance/votes/lots.html", ballot=ballot)
+    drawn, seen = form.drawn.data, form.seen.data
+    service.draw_lots(ballot, drawn, seen=seen, actor=current_actor(), now=request_time())
     flash(_("The lots are entered. Two people certify the result."))
     return redirect(url_for(".ballot", id=ballot.id))
 

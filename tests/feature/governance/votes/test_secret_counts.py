@@ -177,3 +177,18 @@ def test_saving_the_same_again_leaves_the_first_signature(browser, election, pag
     browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
     browser.fill(page, answers[page], id=ballot.id)
     assert ballot.first_certified_by_id
+
+
+def test_an_older_form_does_not_replace_lots_unseen(browser, another_browser, make, election):
+    ballot = election(1)
+    first, second = ballot.options[:2]
+    browser.fill(COUNTS, counts(5, 5, 0, 0), id=ballot.id)
+    browser.get(LOTS, id=ballot.id)
+    older = on_screen(browser) | {"drawn": str(second.id)}
+    another_browser.sign_in(make.staff("membership"))
+    another_browser.fill(LOTS, {"drawn": first.id}, id=ballot.id)
+    page = browser.send(LOTS, older, id=ballot.id, expect=409)
+    assert first.person.name in page.select_one(".theirs").text
+    assert (first.drawn, second.drawn) == (True, False)
+    browser.send(LOTS, on_screen(browser), id=ballot.id)
+    assert (first.drawn, second.drawn) == (False, True)
