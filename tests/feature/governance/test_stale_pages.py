@@ -90,3 +90,18 @@ def test_an_answer_waits_only_if_its_readers_were_changed(browser, colleague, ma
     browser.send(page, typed, id=response.id)
     assert response.sent_at
     assert [each.text for each in response.answers] == ["We lose money."]
+
+
+@pytest.mark.parametrize("had_owner", [False, True])
+def test_an_older_form_takes_no_task_away_unseen(office, colleague, make, had_owner):
+    ada, bo = (make.staff("editor") for _each in range(2))
+    resolution, page = make.Resolution(), "governance.entrust_resolution"
+    if had_owner:
+        make.FollowUp(resolution=resolution, owner=ada)
+    older = data_to_submit(office.get(page, id=resolution.id).main.form) | {"owner_id": ada.id}
+    colleague.fill(page, {"owner_id": str(bo.id)}, id=resolution.id)
+    again = office.send(page, older, id=resolution.id, expect=409).main
+    assert bo.name in again.select_one(".theirs").text
+    assert resolution.follow_up.owner == bo
+    office.send(page, data_to_submit(again.form), id=resolution.id)
+    assert resolution.follow_up.owner == ada

@@ -52,7 +52,7 @@ from portal.models import (
 from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.fields import NewKey
-from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.form import BlankForm, Edited, EditedVersion, Form
 from portal.web.forms.words import WordField, choices
 
 VOTE_GONE = _(
@@ -92,11 +92,15 @@ class OwnerForm(Form):
 
     owner_id = owner_field(InputRequired(_("Choose somebody.")))
     due_on = due_field()
+    edited_version = EditedVersion()
 
     @classmethod
     def about(cls, resolution: Resolution) -> Self:
         """Offer staff and whoever sits in a body, but for those who stepped out."""
-        form = cls(obj=queries.follow_up_of(resolution))
+        follow_up = queries.follow_up_of(resolution)
+        form = cls(obj=follow_up)
+        if not form.is_submitted():
+            form.edited_version.data = follow_up.version if follow_up else 0
         out = queries.people_who_left(resolution)
         people = people_in_charge(now=request_time())
         choices = [each for each in person_choices(people) if each.value not in out]

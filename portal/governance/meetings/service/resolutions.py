@@ -7,7 +7,7 @@ from uuid import UUID
 
 from sqlalchemy import select
 
-from portal.core.errors import Mistake, NotAllowed, Refused
+from portal.core.errors import Clash, Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.queries.seats import has_left
@@ -330,9 +330,15 @@ def require_impartial(resolution: Resolution, *, actor: Actor) -> None:
 
 
 def entrust(
-    resolution: Resolution, owner_id: UUID, due_on: date | None, *, actor: Actor, now: datetime
+    resolution: Resolution,
+    owner_id: UUID,
+    due_on: date | None,
+    *,
+    version: int | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> None:
-    """Reassign the follow-up of a resolution and set its due date."""
+    """Reassign the follow-up of a resolution and set its due date. `version` is 0 without one."""
     if not policy.prepares(actor, resolution):
         raise NotAllowed
     require_impartial(resolution, actor=actor)
@@ -345,13 +351,16 @@ def entrust(
     if due_on and due_on < resolution.decided_on:
         raise Mistake("due_on", Sentence(TOO_EARLY, {"day": resolution.decided_on}))
     before, was_due = (follow_up.owner_id, follow_up.due_on) if follow_up else (None, None)
+    is_other = (owner_id, due_on) != (before, was_due)
+    if follow_up and is_other and version not in (None, follow_up.version):
+        raise Clash({"owner_id": before, "due_on": was_due}, version=follow_up.version)
     if owner_id != before:
         notify_former_owner(follow_up, actor=actor, now=now)
     follow_up = follow_up or FollowUp(resolution=resolution, created_at=now)
     follow_up.owner_id, follow_up.due_on = owner_id, due_on
     db.session.add(follow_up)
     audit.record(ResolutionAction.ENTRUSTED, resolution, actor=actor, now=now)
-    if (owner_id, due_on) != (before, was_due):
+    if is_other:
         notify_owner(follow_up, actor=actor, now=now)
 
 

@@ -113,8 +113,9 @@ def entrust_resolution(resolution: Resolution, form: OwnerForm) -> ResponseRetur
         service.require_impartial(resolution, actor=current_actor())
         closed = service.why_not_entrusted(resolution, queries.follow_up_of(resolution))
         return form.page("governance/resolutions/owner.html", resolution=resolution, closed=closed)
-    owner_id, due_on = form.owner_id.data, form.due_on.data
-    service.entrust(resolution, owner_id, due_on, actor=current_actor(), now=request_time())
+    owner_id, due_on, version = form.owner_id.data, form.due_on.data, form.edited_version.data
+    actor, now = current_actor(), request_time()
+    service.entrust(resolution, owner_id, due_on, version=version, actor=actor, now=now)
     flash(_("Saved."), "good")
     return redirect(url_for("governance.resolution", id=resolution.id))
 
