@@ -41,13 +41,24 @@ from portal.platform import audit
 from portal.platform.locks import lock
 
 NOT_NOW = Sentence(N_("You can answer from when the meeting is called until it begins."))
+MOVED = Sentence(N_("The meeting was moved since you opened this page. Answer for the new time."))
 NO_SEAT = Sentence(N_("Choose somebody who has a seat in the body."))
 NOBODY = Sentence(N_("Nobody with this address acts for a member."))
 TOO_LATE = Sentence(N_("The minutes are written. Ask the secretary to open them again."))
 
 
-def answer(meeting: BodyMeeting, presence: Presence, *, actor: Actor, now: datetime) -> None:
-    """Say whether one comes. In the members' assembly it is said for the members one represents."""
+def answer(
+    meeting: BodyMeeting,
+    presence: Presence,
+    *,
+    starts_at: datetime | None = None,
+    actor: Actor,
+    now: datetime,
+) -> None:
+    """Say whether one comes. In the members' assembly it is said for the members one represents.
+
+    `starts_at` is the time that the page showed.
+    """
     if not policy.attends(actor, meeting):
         raise NotAllowed
     lock(meeting)
@@ -57,6 +68,8 @@ def answer(meeting: BodyMeeting, presence: Presence, *, actor: Actor, now: datet
         raise NotAllowed
     if meeting.state is not BodyMeetingState.CALLED or meeting.starts_at <= now:
         raise Refused(NOT_NOW)
+    if starts_at not in (None, meeting.starts_at):
+        raise Refused(MOVED)
     previous = {member.presence for member in members} or {place.presence if place else None}
     if previous == {presence}:
         return

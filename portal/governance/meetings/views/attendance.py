@@ -1,6 +1,8 @@
 """Pages on which people say whether they come, who came, and who stepped out of an item."""
 
-from flask import flash, redirect, url_for
+from datetime import datetime
+
+from flask import flash, redirect, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
@@ -22,7 +24,9 @@ from portal.web.access import allows, current_actor, request_time
 @allows(policy.answers_meeting, on=queries.meeting_answer)
 def answer_meeting(answer: MeetingAnswer) -> ResponseReturnValue:
     """Say whether one comes: one press."""
-    service.answer(answer.meeting, answer.presence, actor=current_actor(), now=request_time())
+    shown = request.form.get("starts_at", type=datetime.fromisoformat)
+    actor, now = current_actor(), request_time()
+    service.answer(answer.meeting, answer.presence, starts_at=shown, actor=actor, now=now)
     comes = answer.presence is Presence.COMING
     flash(
         _("Thank you. You are expected.") if comes else _("Thank you. The others see it."), "good"

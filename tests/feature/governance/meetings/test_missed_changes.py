@@ -8,6 +8,7 @@ from portal.governance.meetings import jobs
 from portal.models import BodyKind, BodyMeetingState, SeatRole
 from tests.factories.base import days
 from tests.feature.governance.meetings.test_convocation import facts
+from tests.support.browser import data_to_submit
 
 
 def call(browser, meeting, chair):
@@ -73,3 +74,19 @@ def test_only_an_item_that_was_changed_is_called_so(browser, meeting, kari, per,
     browser.sign_in(per)
     page = browser.get("governance.meeting", id=meeting.id)
     assert ("Changed after the call" in page.text) is bool(change)
+
+
+@pytest.mark.parametrize(("moves", "status"), [(True, 409), (False, 302)])
+def test_an_answer_is_for_the_time_that_was_read(
+    browser, another_browser, meeting, kari, per, moves, status
+):
+    browser.sign_in(per)
+    page = browser.get("governance.meeting", id=meeting.id)
+    older = data_to_submit(page.select_one("form[action$=apologies]"))
+    another_browser.sign_in(kari)
+    change = facts(days(20)) if moves else {"place": "Room 3"}
+    another_browser.fill("governance.edit_meeting", change, id=meeting.id)
+    browser.send(
+        "governance.answer_meeting", older, id=meeting.id, answer="apologies", expect=status
+    )
+    assert ("Your answer" in browser.get("governance.meeting", id=meeting.id).text) is not moves
