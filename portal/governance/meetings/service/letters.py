@@ -6,7 +6,7 @@ from datetime import datetime
 from functools import partial
 from uuid import UUID
 
-from sqlalchemy import Select, delete, select
+from sqlalchemy import Select, and_, delete, exists, select
 
 from portal.core.errors import present
 from portal.core.wording import N_, Bilingual, Sentence
@@ -99,12 +99,21 @@ def write_to_people(meeting: BodyMeeting, news: str, *, now: datetime) -> None:
 
 def announce_change(meeting: BodyMeeting, invitees: Sequence[Person], *, now: datetime) -> None:
     """Tell those who were called of a change, and call those into whose term a meeting moved."""
+    forget_unreached(meeting, now=now)
     if of_members(meeting):
         write_later(meeting, "changed")
         return
     expected = queries.people_expected(meeting, now=now)
     mail.queue(*mails.change_letters(meeting, [p for p in expected if p in invitees], now=now))
     call(meeting, [person for person in expected if person not in invitees], now=now)
+
+
+def forget_unreached(meeting: BodyMeeting, *, now: datetime) -> None:
+    """Forget the call of whoever is blocked, and so misses a change: they get a new one later."""
+    seated = Person.id.in_(queries.select_seated(meeting))
+    comes = represents_member(Person.id, now=now) if of_members(meeting) else seated
+    misses = exists().where(Person.id == Reminder.subject_id, ~and_(*is_notified()), comes)
+    db.session.execute(delete(Reminder).where(assembly_calls.is_call(meeting), misses))
 
 
 def write_later(meeting: BodyMeeting, news: str) -> None:

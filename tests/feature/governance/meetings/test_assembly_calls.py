@@ -6,7 +6,7 @@ from sqlalchemy import update
 from portal.governance import letters
 from portal.governance.meetings.jobs import update_assembly_calls, write_to_members
 from portal.governance.meetings.service import assembly_calls
-from portal.models import Affiliation, BodyKind, SeatRole
+from portal.models import Affiliation, BodyKind, PersonState, SeatRole
 from portal.platform import jobs
 from tests.factories.base import days
 from tests.feature.governance.meetings.test_convocation import facts
@@ -139,3 +139,11 @@ def test_who_leaves_has_each_of_two_meetings_taken_out_of_their_calendar(
     work()
     end_role(session, called, days(0))
     assert ["METHOD:CANCEL" in letter.calendar for letter in work()] == [True, True]
+
+
+def test_who_was_blocked_when_it_moved_is_called_anew(browser, meeting, called, work):
+    called.state = PersonState.BLOCKED
+    browser.fill("governance.edit_meeting", facts(days(40)), id=meeting.id)
+    assert called.email not in [each.recipient for each in work()]
+    called.state = PersonState.ACTIVE
+    assert [(each.recipient, "Room 2" in each.text) for each in work()] == [(called.email, True)]

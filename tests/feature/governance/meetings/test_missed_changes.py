@@ -5,7 +5,7 @@ import re
 import pytest
 
 from portal.governance.meetings import jobs
-from portal.models import BodyKind, BodyMeetingState, SeatRole
+from portal.models import BodyKind, BodyMeetingState, PersonState, SeatRole
 from tests.factories.base import days
 from tests.feature.governance.meetings.test_convocation import facts
 from tests.support.browser import data_to_submit
@@ -90,3 +90,17 @@ def test_an_answer_is_for_the_time_that_was_read(
         "governance.answer_meeting", older, id=meeting.id, answer="apologies", expect=status
     )
     assert ("Your answer" in browser.get("governance.meeting", id=meeting.id).text) is not moves
+
+
+def test_who_was_blocked_when_the_meeting_moved_is_called_anew(
+    app, browser, session, meeting, kari, per, mails
+):
+    call(browser, meeting, kari)
+    per.state = PersonState.BLOCKED
+    browser.fill("governance.edit_meeting", facts(days(20)), id=meeting.id)
+    mails()
+    per.state = PersonState.ACTIVE
+    session.commit()
+    with app.app_context():
+        jobs.update_deputies()
+    assert [(each.recipient, "Room 2" in each.text) for each in mails()] == [(per.email, True)]
