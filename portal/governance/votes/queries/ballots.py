@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from uuid import UUID
 
 from sqlalchemy import Select, exists, func, or_, select, true
-from sqlalchemy.orm import joinedload, selectinload
+from sqlalchemy.orm import aliased, joinedload, selectinload
 
 from portal.core.errors import present
 from portal.extensions import db
@@ -110,9 +110,10 @@ def read_counts_afresh(ballot: Ballot) -> None:
 
 def select_unseated(*, now: datetime) -> Select[BallotOption]:
     """Select who was elected lately and got no seat, since the body had none that was empty."""
+    stood = aliased(Person)  # a candidacy stays with an account that is merged
     seated = exists().where(
         BodySeat.body_id == Ballot.seats_body_id,
-        BodySeat.person_id == BallotOption.person_id,
+        BodySeat.person_id.in_((stood.id, Person.id)),
         BodySeat.votes,
         BodySeat.deputy_of_id.is_(None),
         or_(
@@ -125,7 +126,8 @@ def select_unseated(*, now: datetime) -> Select[BallotOption]:
         select(BallotOption)
         .join(BallotOption.ballot)
         .join(Ballot.seats_body)
-        .join(BallotOption.person)
+        .join(stood, BallotOption.person)
+        .join(Person, Person.id == func.coalesce(stood.merged_into_id, stood.id))
         .where(Ballot.certified_at > now - REMEMBERED, BallotOption.elected, ~seated)
         .where(Body.dissolved_on.is_(None), Person.state == PersonState.ACTIVE)
     )

@@ -6,7 +6,7 @@ from sqlalchemy import select
 from portal.models import BallotState, BodyJoining, BodySeat, OutgoingMail, RequestState, SeatRole
 from tests.factories.base import days
 from tests.feature.governance.bodies.conftest import GROUP, seats
-from tests.feature.governance.merges import merge_organisations
+from tests.feature.governance.merges import merge_organisations, merge_people
 from tests.feature.governance.votes.test_counting import certify
 
 
@@ -166,3 +166,17 @@ def test_a_winner_whose_company_was_merged_sits_for_the_one_that_is_kept(
     merge_organisations(app, session, make, kept, firm)
     elect(board, kari, organisation=firm)
     assert seats(session)[-1].organisation_id == kept.id
+
+
+def test_a_winner_without_a_seat_stays_on_the_desk_after_a_merge_of_accounts(
+    app, browser, session, make, board, elect
+):
+    board.size, sits = 1, make.BodySeat(body=board)
+    old, kept = make.Person(), make.Person(name="Liv Moe")
+    elect(board, old)
+    merge_people(app, session, make, kept, old)
+    browser.sign_in(make.staff("membership"))
+    assert "Liv Moe was elected and has no seat yet" in browser.get("site.desk").text
+    browser.send("governance.end_seat", id=sits.id)
+    browser.fill("governance.appoint", {"email": kept.email}, slug="board")
+    assert "has no seat yet" not in browser.get("site.desk").text
