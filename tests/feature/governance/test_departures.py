@@ -142,3 +142,11 @@ def test_whose_seat_has_ended_is_not_reminded_of_what_the_body_is_asked(session,
     strategy_jobs.remind()
     session.commit()
     assert session.scalars(select(OutgoingMail.person_id)).all() == [stays.person_id]
+
+
+def test_who_is_blocked_is_not_named_as_acting_for_a_member(office, make):
+    make.Body(slug="assembly", kind="assembly")
+    make.colleague(make.voting_member(), name="Liv Moe").state = "blocked"
+    page = office.get("governance.people_of_body", slug="assembly").main.text
+    assert "Liv Moe" not in page
+    assert "Nobody can act for it at the moment." in page

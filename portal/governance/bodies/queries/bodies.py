@@ -21,6 +21,7 @@ from portal.models import (
     BodySeat,
     Organisation,
     Person,
+    PersonState,
     RequestState,
     SeatRequest,
     SeatRole,
@@ -138,6 +139,7 @@ def representatives(members: PageOfRows, *, now: datetime) -> dict[UUID, list[st
         .where(
             Affiliation.organisation_id.in_([row.id for row in members.rows]),
             Affiliation.role.in_(roles),
+            Person.state == PersonState.ACTIVE,
             *in_force(Affiliation, now=now),
         )
         .order_by(Person.name_key, Person.id)
