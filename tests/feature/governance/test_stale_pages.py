@@ -105,3 +105,22 @@ def test_an_older_form_takes_no_task_away_unseen(office, colleague, make, had_ow
     assert resolution.follow_up.owner == bo
     office.send(page, data_to_submit(again.form), id=resolution.id)
     assert resolution.follow_up.owner == ada
+
+
+@pytest.mark.parametrize(
+    ("page", "change"),
+    [("write_minutes", {"minutes_text": "Per lied."}), ("resolve", {"outcome": "adopted"})],
+)
+def test_minutes_that_were_changed_are_read_before_they_are_sent(
+    office, colleague, make, page, change
+):
+    meeting = make.BodyMeeting(state="held", starts_at=days(-1))
+    make.MeetingAttendance(meeting=meeting)
+    item = make.AgendaItem(meeting=meeting, minutes_text="Talked over.", proposal="We borrow.")
+    item.created_at = days(-2)
+    seen = read_button(office, "governance.meeting", "governance.send_minutes", meeting.id)
+    colleague.fill(f"governance.{page}", change, id=item.id)
+    refusal = office.send("governance.send_minutes", seen, id=meeting.id, expect=409)
+    assert "changed since you opened" in refusal.text
+    office.press("governance.meeting", "Send the minutes", id=meeting.id)
+    assert meeting.state == "minuted"

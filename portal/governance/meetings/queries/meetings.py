@@ -53,6 +53,7 @@ from portal.models.governance.bodies import seat_is_held
 from portal.models.members.people import is_notified
 from portal.platform import language
 from portal.platform.paging import Order, PageOfRows, page
+from portal.platform.versions import short_hash
 
 LATEST_FIRST = Order(BodyMeeting.starts_at, BodyMeeting.id, descending=True)
 RANK = {role: place for place, role in enumerate(SeatRole)}
@@ -193,6 +194,12 @@ class AgendaLine:
     stepped_out: Sequence[Person] = field(default=())
     changed_at: datetime | None = None
     has_minutes: bool = False
+
+    @property
+    def fingerprint(self) -> str:
+        """What changes when somebody else writes or resolves something that this reader sees."""
+        resolved = [row.id for row in self.resolutions]
+        return short_hash(self.id, self.item and self.item.version, resolved)
 
 
 def agenda(of: BodyMeeting, *, actor: Actor) -> Sequence[AgendaLine]:

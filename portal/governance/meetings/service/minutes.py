@@ -65,6 +65,9 @@ NOT_YOURS = Sentence(
        " or the office, to send the minutes.")
 )  # fmt: skip
 CORRECTED = Sentence(N_("The minutes were corrected meanwhile. Read them again first."))
+CHANGED = Sentence(
+    N_("The minutes were changed since you opened this page. Read them once more, then send them.")
+)
 CORRECT_FIRST = Sentence(N_("Somebody asked for a correction. Open the minutes and answer it."))
 
 
@@ -84,10 +87,19 @@ def write(item: AgendaItem, text: str, *, version: int | None, actor: Actor, now
     audit.record(MeetingAction.MINUTES_WRITTEN, item, actor=actor, now=now)
 
 
-def send(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MeetingMinutes:
+def require_read(meeting: BodyMeeting, seen: str | None, *, actor: Actor) -> None:
+    """Refuse minutes whose items are not as a page showed them; `seen` has their fingerprints."""
+    if seen and seen.split() != [line.fingerprint for line in queries.agenda(meeting, actor=actor)]:
+        raise Refused(CHANGED)
+
+
+def send(
+    meeting: BodyMeeting, *, seen: str | None = None, actor: Actor, now: datetime
+) -> MeetingMinutes:
     """Freeze the minutes as they are, and ask those who were there to approve them."""
     lock(meeting)
     MEETING.make("send_minutes", meeting, actor=actor, now=now)
+    require_read(meeting, seen, actor=actor)
     align_attendance(meeting, now=now)
     before = latest_minutes(meeting)
     resolved = queries.resolutions_of([item.id for item in meeting.items])

@@ -86,7 +86,7 @@ def flash_resolved(resolution: Resolution) -> None:
 def send_minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     """Send the minutes to those who were there."""
     now = request_time()
-    service.send(meeting, actor=current_actor(), now=now)
+    service.send(meeting, seen=request.form.get("seen"), actor=current_actor(), now=now)
     if not service.is_deserted(meeting, now=now):
         flash(_("The minutes are sent. Those who were there approve them."), "good")
     else:
