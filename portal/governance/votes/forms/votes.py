@@ -9,6 +9,7 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, Optional, StopValidation
 
 from portal.core.addresses import email_address
+from portal.core.errors import Clash, Mistake
 from portal.governance.votes.forms.ballots import as_id
 from portal.governance.votes.presentation import name_option
 from portal.governance.votes.queries import deputies as queries
@@ -16,7 +17,7 @@ from portal.governance.votes.queries.electorate import VotingRight
 from portal.platform.auth.who import request_time
 from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.choices import distinct_names
-from portal.web.forms.form import Form
+from portal.web.forms.form import Form, SeenFingerprint
 from portal.web.forms.ticks import TickField
 
 
@@ -66,11 +67,13 @@ class DeputyForm(Form):
         filters=[email_address],
         validators=[Optional(), *ADDRESS],
     )
+    seen = SeenFingerprint()
 
     @classmethod
     def about(cls, right: VotingRight) -> Self:
         """Offer the colleagues who do not vote anyway."""
         form = cls()
+        form.seen.current = str(right.deputy_id)
         colleagues = queries.colleagues(right.organisation_id, now=request_time())
         names = distinct_names([(row.id, row.name, row.email) for row in colleagues])
         form.colleague.choices = [
@@ -87,3 +90,8 @@ class DeputyForm(Form):
         if bool(field.data) == bool(address):
             both = _("Choose a colleague or write an address, not both.")
             raise StopValidation(both if address else _("Choose a colleague."))
+
+    def refuse(self, refusal: Mistake | Clash) -> None:
+        """Show the mistake; the page then names the deputy of the moment."""
+        super().refuse(refusal)
+        self.seen.data = self.seen.current

@@ -22,31 +22,38 @@ from portal.platform.organisations import is_affiliated, people_who_bind
 NOT_ALLOWED_OUTSIDE = Sentence(N_("The statutes let only your own people vote for you."))
 NOBODY = Sentence(N_("Nobody with this address represents another member that may vote."))
 CHOOSE = Sentence(N_("Choose a colleague."))
+MEANWHILE = N_("%(name)s was named as your deputy meanwhile. Go on only if that is to change.")
 TOO_LATE = Sentence(N_("This vote is over, or your vote is cast. No deputy is needed any more."))
 
 
-def name_colleague(right: VotingRight, id: UUID | None, *, actor: Actor, now: datetime) -> Person:
+def name_colleague(
+    right: VotingRight, id: UUID | None, *, seen: str | None = None, actor: Actor, now: datetime
+) -> Person:
     """Let a colleague vote for an organisation."""
     colleagues = queries.colleagues(right.organisation_id, now=now)
     if id not in {row.id for row in colleagues}:
         raise Mistake("colleague", CHOOSE)
     person = db.session.get_one(Person, id)
-    name_deputy(right, person, actor=actor, now=now)
+    name_deputy(right, person, seen=seen, actor=actor, now=now)
     return person
 
 
-def name_outsider(right: VotingRight, address: str, *, actor: Actor, now: datetime) -> Person:
+def name_outsider(
+    right: VotingRight, address: str, *, seen: str | None = None, actor: Actor, now: datetime
+) -> Person:
     """Let somebody vote for an organisation who represents another member."""
     if not queries.allows_outside_deputies():
         raise Mistake("address", NOT_ALLOWED_OUTSIDE)
     person = queries.outside_deputy(right.ballot, address, now=now)
     if person is None:
         raise Mistake("address", NOBODY)
-    name_deputy(right, person, actor=actor, now=now)
+    name_deputy(right, person, seen=seen, actor=actor, now=now)
     return person
 
 
-def name_deputy(right: VotingRight, person: Person, *, actor: Actor, now: datetime) -> None:
+def name_deputy(
+    right: VotingRight, person: Person, *, seen: str | None = None, actor: Actor, now: datetime
+) -> None:
     """Name a deputy in place of any other, and write to both."""
     require_useful(right, actor=actor, now=now)
     deputy = queries.deputy(right.ballot.id, right.organisation_id)
@@ -55,6 +62,7 @@ def name_deputy(right: VotingRight, person: Person, *, actor: Actor, now: dateti
     if deputy is None:
         deputy = BallotDeputy(ballot=right.ballot, organisation_id=right.organisation_id)
     else:
+        require_seen(deputy, seen)
         mail.queue_to_notified(mails.released_deputy(right, deputy.person))
     deputy.person, deputy.named_by_id = person, actor.id
     db.session.add(deputy)
@@ -62,15 +70,24 @@ def name_deputy(right: VotingRight, person: Person, *, actor: Actor, now: dateti
     mail.queue(mails.named_deputy(right.ballot, right.organisation_name, person))
 
 
-def remove_deputy(right: VotingRight, *, actor: Actor, now: datetime) -> None:
+def remove_deputy(
+    right: VotingRight, *, seen: str | None = None, actor: Actor, now: datetime
+) -> None:
     """Let nobody but those who may bind the organisation vote for it, and tell the deputy."""
     require_useful(right, actor=actor, now=now)
     deputy = queries.deputy(right.ballot.id, right.organisation_id)
     if deputy is None:
         return
+    require_seen(deputy, seen)
     mail.queue_to_notified(mails.released_deputy(right, deputy.person))
     db.session.delete(deputy)
     record_for_organisation(BallotAction.DEPUTY_REMOVED, right, actor=actor, now=now)
+
+
+def require_seen(deputy: BallotDeputy, seen: str | None) -> None:
+    """Refuse to release another deputy than the one whose id a page carried."""
+    if seen and seen != str(deputy.person_id):
+        raise Mistake("colleague", Sentence(MEANWHILE, {"name": deputy.person.name}))
 
 
 @contextmanager

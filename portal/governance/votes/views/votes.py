@@ -1,6 +1,6 @@
 """Pages on which an organisation votes, or says who votes for it."""
 
-from flask import flash, redirect, url_for
+from flask import flash, redirect, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
@@ -13,6 +13,7 @@ from portal.governance.votes.queries.electorate import VotingRight
 from portal.governance.votes.rules import ballots as rules
 from portal.governance.votes.service import deputies
 from portal.governance.votes.service import votes as service
+from portal.models import Ballot, Person
 from portal.platform.auth.who import lacks_factor
 from portal.web.access import allows, current_actor, request_time
 from portal.web.flashes import flash_people_told
@@ -55,10 +56,19 @@ def name_deputy(right: VotingRight, form: DeputyForm) -> ResponseReturnValue:
     if not form.accepted:
         closed = deputies.why_too_late(ballot, right.voted_at, now=now)
         return form.page("governance/votes/deputy.html", right=right, ballot=ballot, closed=closed)
+    seen = form.seen.data
     if form.colleague.data:
-        deputy = deputies.name_colleague(right, form.colleague.data, actor=actor, now=now)
+        deputy = deputies.name_colleague(
+            right, form.colleague.data, seen=seen, actor=actor, now=now
+        )
     else:
-        deputy = deputies.name_outsider(right, form.address.data, actor=actor, now=now)
+        deputy = deputies.name_outsider(right, form.address.data, seen=seen, actor=actor, now=now)
+    flash_named(deputy, ballot)
+    return redirect_to_ballot(right)
+
+
+def flash_named(deputy: Person, ballot: Ballot) -> None:
+    """Say that a deputy is named, and how they vote."""
     if ballot.secret:
         message = _("Your deputy gets an e-mail, and votes for you in the meeting.")
     else:
@@ -66,13 +76,13 @@ def name_deputy(right: VotingRight, form: DeputyForm) -> ResponseReturnValue:
             "Your deputy gets an e-mail. You can still vote yourself: whoever is first counts."
         )
     flash_people_told([deputy.email], message)
-    return redirect_to_ballot(right)
 
 
 @bp.post("/votes/<uuid:id>/organisations/<slug>/deputy/remove")
 @allows(policy.names_deputy, on=queries.right, form=Form)
 def remove_deputy(right: VotingRight, form: Form) -> ResponseReturnValue:
     """Let nobody else vote for an organisation."""
-    deputies.remove_deputy(right, actor=current_actor(), now=request_time())
+    seen = request.form.get("seen")
+    deputies.remove_deputy(right, seen=seen, actor=current_actor(), now=request_time())
     flash(_("Nobody is your deputy in this vote any more."))
     return redirect_to_ballot(right)

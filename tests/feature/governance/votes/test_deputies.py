@@ -7,6 +7,7 @@ from portal.governance.votes import jobs
 from portal.models import Affiliation, OutgoingMail
 from tests.factories import days
 from tests.feature.governance.merges import merge_organisations
+from tests.support.browser import data_to_submit
 
 
 @pytest.fixture
@@ -203,3 +204,20 @@ def test_a_deputy_from_elsewhere_reads_only_the_vote_that_they_cast(browser, mak
         page = browser.get("governance.ballot", id=ballot.id)
         assert ("Voted: Against" in page.text) is reads
         assert ("It has voted itself." in page.text) is not reads
+
+
+def test_an_older_page_releases_no_deputy_whom_it_did_not_name(
+    browser, another_browser, make, strime, cai, ballot
+):
+    where = {"id": ballot.id, "slug": "strime"}
+    naming, removal = browser.get("governance.name_deputy", **where).select("main form")
+    older = data_to_submit(naming) | {"colleague": str(cai.id)}
+    dag = make.colleague(strime, "member", name="Dag")
+    another_browser.sign_in(make.colleague(strime))
+    another_browser.fill("governance.name_deputy", {"colleague": str(dag.id)}, **where)
+    page = browser.send("governance.remove_deputy", data_to_submit(removal), expect=422, **where)
+    assert "Dag was named as your deputy meanwhile" in page.text
+    again = browser.send("governance.name_deputy", older, expect=422, **where).main
+    assert "Deputy: Dag" in again.text
+    browser.send("governance.name_deputy", data_to_submit(again.form), **where)
+    assert "Deputy: Cai" in browser.get("governance.ballot", id=ballot.id).text
