@@ -34,6 +34,7 @@ from portal.programmes.queries import mentors as queries
 from portal.programmes.queries.cohorts import company_to_notify
 from portal.programmes.queries.mentorings import open_mentorings
 from portal.programmes.service import mentor_sessions, mentorings
+from portal.programmes.service.applications import CONFIRM_FIRST
 from portal.programmes.service.mentor_sessions import require_present
 from portal.programmes.service.permissions import require
 
@@ -90,8 +91,11 @@ def invitation_link(mentor: Mentor, *, now: datetime) -> str:
 
 
 def why_not_invited(mentor: Mentor) -> Sentence | None:
-    """Say that the invitation to be a mentor is over, if so."""
-    return INVITATION_OVER if mentor.ended_on else None
+    """Say that the invitation to be a mentor is over, or cannot be answered yet, if so."""
+    if mentor.ended_on:
+        return INVITATION_OVER
+    # Anybody can open an account with the address that staff asked.
+    return None if mentor.person.verified_at else CONFIRM_FIRST
 
 
 def accept(mentor: Mentor, profile: Profile, *, actor: Actor, now: datetime) -> None:
@@ -108,6 +112,8 @@ def accept(mentor: Mentor, profile: Profile, *, actor: Actor, now: datetime) -> 
 def decline(mentor: Mentor, *, actor: Actor, now: datetime) -> None:
     """Say no to an invitation."""
     require(policy.is_mentor(actor, mentor))
+    if not actor.verified:
+        raise Refused(CONFIRM_FIRST)
     lock(mentor)
     if mentor.accepted_at is not None:
         raise Refused(ALREADY)

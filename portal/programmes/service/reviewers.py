@@ -38,6 +38,7 @@ from portal.programmes.queries.assignment import select_competitors
 from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.rules import stages as stage_rules
 from portal.programmes.service import conflicts, reviews
+from portal.programmes.service.applications import CONFIRM_FIRST
 from portal.programmes.workflow import REVIEWER
 
 ALREADY = Sentence(N_("This person was asked already."))
@@ -119,6 +120,8 @@ def why_no_answer(reviewer: Reviewer, *, actor: Actor) -> Sentence | None:
     """Say why somebody who was asked to read cannot say how many, if so."""
     if stage_rules.not_planned(reviewer.stage.call):
         return CALL_OVER
+    if not actor.verified:  # anybody can open an account with the address that staff asked
+        return CONFIRM_FIRST
     return None if REVIEWER.offers("accept", reviewer, actor=actor) else NOT_NEEDED
 
 
@@ -155,6 +158,8 @@ def name_ties(names: Sequence[str], *, actor: Actor) -> set[UUID]:
 
 def decline(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
     """Say no, also after having said yes: what was not read goes to others."""
+    if not actor.verified:
+        raise Refused(CONFIRM_FIRST)
     lock_to_leave(reviewer)
     REVIEWER.make("decline", reviewer, actor=actor, now=now)
     reviewer.answered_at = now

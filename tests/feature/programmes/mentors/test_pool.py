@@ -23,6 +23,7 @@ def test_somebody_from_outside_is_asked_and_says_yes(browser, session, team):
     mentor = session.scalars(select(Mentor)).one()
     assert "/mentors/" in session.scalar(select(OutgoingMail.text)) or person.password_hash is None
 
+    person.verified_at = days(0)  # by the link in the letter
     browser.sign_in(person)
     browser.get("mentors.week", expect=302)
     page = browser.fill("mentors.accept", ANSWERS | {"confidential": ""}, id=mentor.id, expect=422)
@@ -186,3 +187,16 @@ def test_another_mentor_is_looked_for_only_where_none_is_left(
     desk = browser.get("site.desk").text
     looks = "We look for another" in letter, "Find them another mentor" in desk
     assert looks == (not has_another,) * 2
+
+
+def test_who_only_claims_the_address_does_not_become_the_mentor(browser, session, ola, team):
+    ola.verified_at = None
+    browser.sign_in(team)
+    browser.fill("mentors.invite", {"email": ola.email, "language": "en"})
+    mentor = session.scalars(select(Mentor)).one()
+    browser.sign_in(ola)
+    browser.send("mentors.accept", ANSWERS, id=mentor.id, expect=409)
+    browser.send("mentors.decline", id=mentor.id, expect=409)
+    assert (mentor.accepted_at, mentor.ended_on) == (None, None)
+    page = browser.get("mentors.accept", id=mentor.id)
+    assert "Confirm your e-mail address first" in page.main.text

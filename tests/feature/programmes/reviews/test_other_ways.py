@@ -98,3 +98,20 @@ def test_when_a_cohort_comes_back_an_applicant_is_asked_for_a_new_time(
     browser.sign_in(colleague)
     browser.fill("programmes.reopen_cohort", {"reason": "A mistake."}, id=cohort_id)
     assert sum("times for our talk" in text for text in letters_to(session, founder)[before:]) == 1
+
+
+def test_who_only_claims_the_address_does_not_answer_for_its_owner(
+    browser, session, make, team, read
+):
+    stranger = make.Person(email="professor@uni.example", verified_at=None)
+    reviewer = make.Reviewer(stage=read.stage, person=stranger, state="invited")
+    browser.sign_in(stranger)
+    answers = {"capacity": "5", "confidential": "y"}
+    browser.send("programmes.accept_reviewing", answers, id=reviewer.id, expect=409)
+    browser.send("programmes.decline_reviewing", id=reviewer.id, expect=409)
+    assert reviewer.state == "invited"
+    page = browser.get("programmes.accept_reviewing", id=reviewer.id)
+    assert "Confirm your e-mail address first" in page.main.text
+    stranger.verified_at = days(0)
+    browser.fill("programmes.accept_reviewing", answers, id=reviewer.id)
+    assert reviewer.state == "ready"
