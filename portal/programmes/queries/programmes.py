@@ -219,6 +219,11 @@ def responsible_staff(
     return [person for person in people if person.id == responsible_id] or people
 
 
+def select_accounts(person_id: UUID) -> Select[UUID]:
+    """Select somebody's account and those that were merged into it, with which their deeds stay."""
+    return select(Person.id).where(or_(Person.id == person_id, Person.merged_into_id == person_id))
+
+
 def taken_slugs(column: InstrumentedAttribute[str], prefix: str) -> frozenset[str]:
     """Return the slugs in use that begin with a prefix."""
     return frozenset(db.session.scalars(select(column).where(column.startswith(prefix))))

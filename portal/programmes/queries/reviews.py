@@ -42,6 +42,7 @@ from portal.models import (
 )
 from portal.models.members.people import is_notified
 from portal.programmes.queries.answers import files_in, sections_of_version
+from portal.programmes.queries.programmes import select_accounts
 from portal.programmes.rules.reviews import asks_for_ties, revision_to_read
 from portal.programmes.rules.stages import PLANNED
 
@@ -364,11 +365,12 @@ def conflicts(stage: CallStage, *, actor: Actor) -> Sequence[ConflictOfInterest]
 
 
 def reviews_of(person_id: UUID, application_id: UUID) -> Sequence[Review]:
-    """Return what somebody reads or read of an application, in any stage."""
+    """Return what somebody reads or read of an application, in any stage, by any account."""
+    accounts = select_accounts(person_id)
     statement = (
         select(Review)
         .join(Review.reviewer)
-        .where(Reviewer.person_id == person_id, Review.application_id == application_id)
+        .where(Reviewer.person_id.in_(accounts), Review.application_id == application_id)
         .options(joinedload(Review.application), joinedload(Review.reviewer))
     )
     return db.session.scalars(statement).all()

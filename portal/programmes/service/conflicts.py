@@ -30,6 +30,7 @@ from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.queries import assignment as assignment_queries
 from portal.programmes.queries import reviews as queries
 from portal.programmes.queries.decisions import lock_pending_decision
+from portal.programmes.queries.programmes import select_accounts
 from portal.programmes.queries.stages import stage_result
 from portal.programmes.rules.reviews import has_joined, why_not_opened
 from portal.programmes.service import assignment, decisions, results, reviews
@@ -151,12 +152,13 @@ def revoke_contributions(
     if application.state is not ApplicationState.IN_REVIEW:
         return False
     had_part, stage_id = False, application.stage_id
+    accounts = set(db.session.scalars(select_accounts(person_id)))
     decision = lock_pending_decision(application)
-    if decision and person_id in {decision.prepared_by_id, decision.approved_by_id}:
+    if decision and accounts & {decision.prepared_by_id, decision.approved_by_id}:
         decisions.revoke(decision, actor=actor, now=now)
         had_part = True
     result = stage_result(application.id, stage_id) if stage_id else None
-    if result and result.agreed_by_id == person_id:
+    if result and result.agreed_by_id in accounts:
         results.agree_on_score(application, None, "", actor=actor, now=now)
         had_part = True
     return had_part

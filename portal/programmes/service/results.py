@@ -6,7 +6,7 @@ from uuid import UUID
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.models import Actor, Application, CallStage, ConflictState, StageResult
+from portal.models import Actor, Application, CallStage, ConflictState, Person, StageResult
 from portal.platform import audit
 from portal.platform.audit import About
 from portal.platform.versions import short_hash
@@ -90,6 +90,7 @@ def drop_barred_score(application: Application, *, actor: Actor, now: datetime) 
     """Take back an agreed score by somebody whose conflict was upheld after the decision."""
     result = queries.result(application.id, application.stage_id) if application.stage_id else None
     if result and result.agreed_by_id:
-        conflict = conflict_between(result.agreed_by_id, application.id)
+        kept_id = db.session.get_one(Person, result.agreed_by_id).merged_into_id
+        conflict = conflict_between(kept_id or result.agreed_by_id, application.id)
         if conflict and conflict.state is ConflictState.UPHELD:
             agree_on_score(application, None, "", actor=actor, now=now)

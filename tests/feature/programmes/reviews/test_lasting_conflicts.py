@@ -9,13 +9,15 @@ from portal.models import (
     ApplicationState,
     ConflictOfInterest,
     Review,
+    StaffGrant,
     StageResult,
 )
 from portal.platform import files
 from portal.programmes.jobs import lapse_drafts
 from tests.factories.base import days
+from tests.feature.governance.merges import merge_people
 from tests.feature.members.test_merging_organisations import merged, staff
-from tests.feature.programmes.reviews.test_late_changes import case
+from tests.feature.programmes.reviews.test_late_changes import case, turn_down
 
 __all__ = ["case", "merged", "staff"]
 
@@ -236,3 +238,31 @@ def test_an_agreed_score_of_a_barred_colleague_goes_when_the_offer_is_taken_back
     browser.press("programmes.reviewers", "May not read it", id=read.stage.id)
     browser.fill("programmes.take_back_offer", {"reason": "A conflict."}, id=application.id)
     assert session.scalars(select(StageResult.score)).one() == 35
+
+
+def test_an_upheld_conflict_voids_the_review_of_an_account_that_was_merged(
+    app, browser, session, make, team, read
+):
+    review = read("Alfa", 100.0, 40.0)[0]
+    lost = review.reviewer.person
+    make.ConflictOfInterest(application=review.application, person=lost)
+    merge_people(app, session, make, make.Person(), lost)
+    browser.sign_in(team)
+    browser.press("programmes.reviewers", "May not read it", id=read.stage.id)
+    assert (review.state, session.scalars(select(StageResult.score)).one()) == ("void", 40)
+
+
+def test_and_takes_back_what_that_account_agreed_on_and_approved(
+    app, browser, session, make, team, colleague, read
+):
+    application = read("Alfa", 40.0, 30.0)[0].application
+    decision = turn_down(browser, session, colleague, application)
+    browser.sign_in(team)
+    browser.fill("programmes.agree_on_score", {"agreed": "5", "reason": "Poor"}, id=application.id)
+    browser.fill("programmes.approve_decision", {}, id=decision.id)
+    make.ConflictOfInterest(application=application, person=team)
+    session.scalars(select(StaffGrant).filter_by(person_id=team.id)).one().ends_at = days(0)
+    merge_people(app, session, make, make.Person(), team)
+    browser.sign_in(colleague)
+    browser.press("programmes.reviewers", "May not read it", id=read.stage.id)
+    assert (decision.state, session.scalars(select(StageResult.score)).one()) == ("revoked", 35)
