@@ -24,7 +24,7 @@ from portal.programmes.rules.cohorts import usual_first_day
 from portal.programmes.service.milestones import MilestoneWords
 from portal.web.forms.choices import distinct_names, keep_choice
 from portal.web.forms.fields import DayField, MaxLength, Prose, Trimmed
-from portal.web.forms.form import BlankForm, Edited, Form, SeenFingerprint
+from portal.web.forms.form import BlankForm, Edited, EditedVersion, Form, SeenFingerprint
 from portal.web.forms.organisations import OrganisationField
 from portal.web.forms.reasons import ReasonInBothLanguages
 
@@ -62,11 +62,13 @@ class CompanyDaysForm(Form):
 
     joined_on = DayField(_("First day"), validators=[InputRequired(_("Choose a day."))])
     left_on = DayField(_("Last day"), validators=[InputRequired(_("Choose a day."))])
+    edited_version = EditedVersion()
 
     @classmethod
     def about(cls, participation: Participation) -> Self:
         """Show the days that count; a company that is still there has no last one."""
-        form = cls(data={"joined_on": participation.first_on, "left_on": participation.left_on})
+        days = {"joined_on": participation.first_on, "left_on": participation.left_on}
+        form = cls(data={**days, "edited_version": participation.version})
         if participation.is_present:
             del form.left_on
         return form

@@ -14,6 +14,7 @@ from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.language import in_both
 from portal.platform.locks import lock
+from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import CohortAction
 from portal.programmes.mails import cohorts as letters
@@ -127,7 +128,13 @@ def move_company_days(
 
 
 def correct_days(
-    place: Participation, first: date, last: date | None, *, actor: Actor, now: datetime
+    place: Participation,
+    first: date,
+    last: date | None,
+    *,
+    version: int | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> None:
     """Correct from when to when a company takes part. What it told and was given keeps its days.
 
@@ -141,6 +148,9 @@ def correct_days(
         raise Refused(reason)
     if (first, last) == (place.first_on, place.left_on):
         return
+    if version is not None:
+        theirs = {"joined_on": place.first_on, "left_on": place.left_on}
+        require_version(place, version, theirs=theirs)
     latest = max(min(day, place.cohort.ends_on), place.left_on or place.first_on)
     if last and last < place.first_on and first in {place.first_on, place.joined_on}:
         first = place.joined_on  # it withdrew before the cohort began

@@ -203,7 +203,8 @@ def correct_days(participation: Participation, form: CompanyDaysForm) -> Respons
         closed = without_days(participation, today=today(now=now))
         return form.page("programmes/cohorts/days.html", participation=participation, closed=closed)
     first, last = present(form.joined_on.data), form.left_on.data if "left_on" in form else None
-    cohort_days.correct_days(participation, first, last, actor=current_actor(), now=now)
+    version, actor = form.edited_version.data, current_actor()
+    cohort_days.correct_days(participation, first, last, version=version, actor=actor, now=now)
     flash(_("Saved."))
     return redirect_to_cohort(participation.id)
 

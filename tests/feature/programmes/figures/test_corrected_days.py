@@ -8,6 +8,7 @@ from sqlalchemy import select
 from portal.core import clock
 from portal.models import FigureMoment, FigureRequest, FigureRequestState
 from portal.programmes.queries.portfolio_scope import is_withdrawn
+from tests.support.browser import data_to_submit
 
 PAGE = "programmes.correct_days"
 
@@ -163,3 +164,15 @@ def test_a_quarter_that_stood_in_for_the_end_gives_way_when_the_slip_is_undone(
     ends_after("2026-05-01")
     [end] = ends_after("2026-06-10")
     assert (end.as_of, end.state) == (date(2026, 6, 10), FigureRequestState.OPEN)
+
+
+def test_an_older_form_does_not_undo_the_day_that_a_colleague_corrected(browser, left):
+    opened = data_to_submit(browser.get(PAGE, id=left.id).select_one("main form"))
+    browser.fill(PAGE, {"joined_on": "2026-03-02"}, id=left.id)
+    page = browser.send(PAGE, opened | {"left_on": "2026-05-01"}, id=left.id, expect=409)
+    assert "2026" in page.select_one(".theirs").text
+    assert (left.joined_on, left.left_on) == (date(2026, 3, 2), date(2026, 6, 10))
+    again = data_to_submit(page.select_one("main form")) | {"joined_on": "2026-03-02"}
+    for _press in range(2):
+        browser.send(PAGE, again, id=left.id)
+    assert (left.joined_on, left.left_on) == (date(2026, 3, 2), date(2026, 5, 1))
