@@ -25,7 +25,7 @@ from portal.programmes.rules.figure_values import guess_meant, is_counted_whole,
 from portal.programmes.service.figure_answers import SubmittedAnswer, SubmittedFigure
 from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.fields import DisplayValue, FormKey, MaxLength, Prose, Trimmed
-from portal.web.forms.form import BlankForm, EditedVersion, Form
+from portal.web.forms.form import BlankForm, EditedVersion, Form, SeenFingerprint
 from portal.web.forms.words import WordField, choices
 
 SINCE = N_("Since %(day)s.")
@@ -348,6 +348,7 @@ class EnterFiguresForm(FiguresForm):
 class QuestionForm(BlankForm):
     """What staff want to know about the figures of a company."""
 
+    seen = SeenFingerprint()
     question = Prose(
         _("What do you want to know?"),
         description=_("The company reads this in a letter, and answers by its link."),

@@ -24,7 +24,7 @@ from portal.models import (
 )
 from portal.platform.cluster import today
 from portal.platform.locks import lock
-from portal.platform.versions import require_version
+from portal.platform.versions import require_version, short_hash
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.mails import figures as letters
 from portal.programmes.queries import figure_requests as queries
@@ -206,12 +206,21 @@ def accept_all(
     return len(requests)
 
 
-def ask_back(request: FigureRequest, question: str, *, actor: Actor, now: datetime) -> None:
+def answer_fingerprint(request: FigureRequest) -> str:
+    """Return a short hash of the last answer, to detect another since a page was read."""
+    return short_hash(request.answered_at and request.answered_at.timestamp())
+
+
+def ask_back(
+    request: FigureRequest, question: str, *, seen: str | None = None, actor: Actor, now: datetime
+) -> None:
     """Ask a company about its figures. Until it answers they do not count."""
     if not question.strip():
         raise Mistake("question", WHAT)
     lock_consent(request)
     lock(request)
+    if seen and seen != answer_fingerprint(request):
+        raise Mistake("seen", CHANGED)
     FIGURES.make("return", request, actor=actor, now=now)
     close_question(request)
     request.question = question

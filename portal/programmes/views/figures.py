@@ -169,9 +169,10 @@ def ask_back(figure_request: FigureRequest, form: QuestionForm) -> ResponseRetur
     if not form.accepted:
         closed = FIGURES.why_closed("return", figure_request, actor=current_actor())
         page = "programmes/figures/ask_back.html"
+        form.seen.current = service.answer_fingerprint(figure_request)
         return form.page(page, figure_request=figure_request, closed=closed)
-    question = form.question.data or ""
-    service.ask_back(figure_request, question, actor=current_actor(), now=request_time())
+    question, seen = form.question.data or "", form.seen.data
+    service.ask_back(figure_request, question, seen=seen, actor=current_actor(), now=request_time())
     flash_read_by(readers_of(figure_request), _("The company has got your question."))
     return redirect(url_for(".figure_request", id=figure_request.id))
 

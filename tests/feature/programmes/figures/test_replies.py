@@ -1,6 +1,6 @@
 """What a company writes when staff ask back is never lost without a word."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from sqlalchemy import select
@@ -74,3 +74,19 @@ def test_an_end_that_staff_ask_about_keeps_its_figures_when_the_cohort_is_extend
     browser.fill("figures.answer", {"reply": "Yes."}, token=token)
     assert (end.moment, end.state) == ("during", "answered")
     assert "500,000" in browser.get("programmes.cohort_figures", id=cohort.id).text
+
+
+def test_nobody_is_asked_about_figures_that_they_corrected_meanwhile(
+    at, browser, another_browser, figure_request, link, team
+):
+    another_browser.fill("figures.answer", {"figure_employees": "300"}, token=link)
+    browser.sign_in(team)
+    form = browser.get("programmes.ask_back", id=figure_request.id).select_one("main form")
+    typed = data_to_submit(form) | {"question": "300, or 3?"}
+    at(figure_request.answered_at + timedelta(minutes=1))
+    another_browser.fill("figures.answer", {"figure_employees": "3"}, token=link, correct=1)
+    page = browser.send("programmes.ask_back", typed, id=figure_request.id, expect=422)
+    assert ("Read them once more" in page.text, figure_request.state) == (True, "answered")
+    again = data_to_submit(page.select_one("main form"))
+    browser.send("programmes.ask_back", again, id=figure_request.id)
+    assert figure_request.question == "300, or 3?"
