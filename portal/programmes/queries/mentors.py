@@ -62,6 +62,8 @@ MOST_ALONE = 50
 #: What is true of a mentor whom companies can have, and of one who follows a company now.
 IS_MENTOR = and_(Mentor.ended_on.is_(None), Mentor.accepted_at.is_not(None))
 GOES_ON = and_(Mentoring.ended_on.is_(None), Participation.left_on.is_(None))
+#: Who is blocked is given no company.
+CAN_BE_CHOSEN = and_(IS_MENTOR, Mentor.person.has(Person.state == PersonState.ACTIVE))
 #: Both sides say the same.
 CONFIRMED = and_(
     MentorSession.mentor_confirmed_at.is_not(None), MentorSession.company_confirmed_at.is_not(None)
@@ -227,7 +229,7 @@ def services_not_covered() -> Sequence[Row[Service, int]]:
     statement = (
         in_running_cohorts(OrganisationService.service, demand)
         .join(OrganisationService, sought)
-        .where(OrganisationService.service.not_in(covered.where(IS_MENTOR)))
+        .where(OrganisationService.service.not_in(covered.where(CAN_BE_CHOSEN)))
         .group_by(OrganisationService.service)
         .order_by(demand.desc(), OrganisationService.service)
     )
@@ -243,7 +245,7 @@ def trades_not_covered() -> Sequence[Row[UUID, str, str, int]]:
         in_running_cohorts(Tag.id, Tag.label_en, Tag.label_nb, demand)
         .join(organisation_tag, theirs)
         .join(Tag, Tag.id == organisation_tag.c.tag_id)
-        .where(Tag.id.not_in(covered.where(IS_MENTOR)))
+        .where(Tag.id.not_in(covered.where(CAN_BE_CHOSEN)))
         .group_by(Tag.id, Tag.label_en, Tag.label_nb, Tag.key)
         .order_by(demand.desc(), Tag.key)
     )
@@ -287,7 +289,7 @@ def mentors_for(participation: Participation, *, now: datetime) -> Sequence[Ment
     statement = (
         select(Mentor)
         .outerjoin(Mentor.person)  # or newer SQLite, without statistics, begins with all people
-        .where(IS_MENTOR, Mentor.person.has(state=PersonState.ACTIVE), Mentor.id.not_in(there))
+        .where(CAN_BE_CHOSEN, Mentor.id.not_in(there))
         .where(Mentor.person_id.not_in(of_the_company), Mentor.person_id.not_in(in_conflict))
         .options(*with_person_and_skills())
         .order_by(Person.name_key, Mentor.id)

@@ -22,6 +22,7 @@ from portal.models import (
 from portal.platform import audit, language, mail
 from portal.platform.audit import About
 from portal.platform.locks import lock
+from portal.platform.newcomers import BLOCKED
 from portal.platform.versions import bump_version, require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import MentorAction
@@ -169,6 +170,8 @@ def plan(mentoring: Mentoring, when: Appointment, *, actor: Actor, now: datetime
     if reason := why_not_planned(mentoring, now=now):
         raise Refused(reason)
     require_together(mentoring, when, now=now)
+    if when.starts_at > now and mentoring.mentor.person.state is not PersonState.ACTIVE:
+        raise Mistake("starts_at", BLOCKED)
     require_not_away(mentoring.mentor, when, actor=actor)
     session = MentorSession(
         mentor=mentoring.mentor, participation=mentoring.participation, state=SessionState.BOOKED,

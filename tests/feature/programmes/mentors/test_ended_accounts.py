@@ -2,7 +2,7 @@
 
 from portal.core import clock
 from portal.extensions import db
-from portal.models import Person, PersonState, SessionState
+from portal.models import OrganisationService, Person, PersonState, SessionState
 from portal.platform import signals
 from portal.platform.database import transaction
 from tests.factories.base import days
@@ -51,3 +51,26 @@ def test_who_is_blocked_is_not_asked_to_be_a_mentor(browser, session, ola, team)
     page = browser.fill("mentors.invite", {"email": ola.email, "language": "en"}, expect=422)
     assert page.select_one("#email-error")
     assert mails(session) == []
+
+
+def test_nor_do_staff_plan_a_time_with_a_mentor_who_is_blocked(
+    browser, session, mentoring, ola, team
+):
+    ola.state = PersonState.BLOCKED
+    browser.sign_in(team)
+    ahead, past = ({"starts_at": f"{days(day):%Y-%m-%dT12:00}"} for day in (3, -1))
+    page = browser.fill("mentors.plan_session", ahead, id=mentoring.id, expect=422)
+    assert ("account is blocked" in page.text, mails(session)) == (True, [])
+    browser.fill("mentors.plan_session", past, id=mentoring.id)
+
+
+def test_what_only_a_blocked_mentor_knows_is_missing_in_the_pool(
+    browser, session, make, mentor, place, ola, team
+):
+    company, trade = place.organisation, make.Tag(label_en="Kelp farming")
+    company.tags, mentor.trades = [trade], [trade]
+    session.add(OrganisationService(organisation_id=company.id, service="export", side="sought"))
+    browser.sign_in(team)
+    assert not browser.get("mentors.index").select("#missing ~ div li")
+    ola.state = PersonState.BLOCKED
+    assert len(browser.get("mentors.index").select("#missing ~ div li")) == 2
