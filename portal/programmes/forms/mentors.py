@@ -99,7 +99,7 @@ class AcceptMentorForm(ProfileForm):
     )
 
 
-class AwayForm(Form):
+class AwayForm(Edited, Form):
     """When a mentor is away."""
 
     away_from = DayField(
@@ -113,11 +113,6 @@ class AwayForm(Form):
         description=_("What they have booked for these days is cancelled."),
         validators=[TEXT],
     )
-
-    @classmethod
-    def about(cls, mentor: Mentor) -> Self:
-        """Begin with what is known."""
-        return cls(obj=mentor)
 
     def read(self) -> None:
         """Refuse one day without the other, and the last before the first."""

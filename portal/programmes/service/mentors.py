@@ -153,7 +153,9 @@ def write(mentor: Mentor, profile: Profile) -> None:
     mentor.skills = [*unchanged, *(MentorSkill(skill=skill) for skill in sorted(new))]
 
 
-def go_away(mentor: Mentor, absence: Absence, *, actor: Actor, now: datetime) -> bool:
+def go_away(
+    mentor: Mentor, absence: Absence, *, version: int | None = None, actor: Actor, now: datetime
+) -> bool:
     """Say when a mentor is away: nobody books them then, and their companies are told.
 
     Without days the mentor is back. Hours are opened anew. Returns whether the days changed.
@@ -164,6 +166,9 @@ def go_away(mentor: Mentor, absence: Absence, *, actor: Actor, now: datetime) ->
         raise Mistake("away_until", PAST)
     if (mentor.away_from, mentor.away_until) == (absence.first, absence.last):  # sent twice
         return False
+    if version is not None:
+        theirs = {"away_from": mentor.away_from, "away_until": mentor.away_until}
+        require_version(mentor, version, theirs=theirs)
     was_over = mentor.away_until is None or mentor.away_until < today(now=now)
     mentor.away_from, mentor.away_until = absence.first, absence.last
     record(MentorAction.AWAY, mentor, actor=actor, now=now)

@@ -155,14 +155,14 @@ def away(mentor: Mentor, form: AwayForm) -> ResponseReturnValue:
     """Say when a mentor is away, or that they are back."""
     if not form.accepted:
         return form.page("programmes/mentors/away.html", mentor=mentor)
-    absence, now = form.absence(), request_time()
+    absence, version, now = form.absence(), form.edited_version.data, request_time()
     first, last = absence.first, absence.last
     unreached = (
         not_told_of_absence(mentor, first, last, now=now)
         if first and last
         else not_told_of_return(mentor, now=now)
     )
-    if service.go_away(mentor, absence, actor=current_actor(), now=now):
+    if service.go_away(mentor, absence, version=version, actor=current_actor(), now=now):
         flash(_("Saved. Companies are told.") if first and not unreached else _("Saved."), "good")
         warn_of_companies_without_reader(unreached)
     else:

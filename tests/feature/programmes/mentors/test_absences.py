@@ -6,6 +6,7 @@ from sqlalchemy import select
 from portal.models import MentorSession, SessionState
 from tests.factories.base import days
 from tests.feature.programmes.records import mails
+from tests.support.browser import data_to_submit
 
 
 def away(browser, mentor, first, last):
@@ -103,3 +104,18 @@ def test_who_plans_a_time_reads_that_no_letter_reaches_the_company(
     when = {"starts_at": f"{days(9):%Y-%m-%d}T10:00"}
     browser.fill("mentors.plan_session", when, id=mentoring.id)
     assert "Our letters reach nobody" in browser.open("GET", browser.response.location).text
+
+
+def test_an_older_form_does_not_replace_the_absence_that_the_mentor_entered(
+    browser, another_browser, mentor, ola, team
+):
+    browser.sign_in(team)
+    opened = data_to_submit(browser.get("mentors.away", id=mentor.id).select_one("main form"))
+    another_browser.sign_in(ola)
+    away(another_browser, mentor, 1, 30)
+    typed = opened | {"away_from": str(days(5).date()), "away_until": str(days(6).date())}
+    page = browser.send("mentors.away", typed, id=mentor.id, expect=409)
+    assert (len(page.select(".theirs")), mentor.away_until) == (2, days(30).date())
+    for _press in range(2):
+        browser.send("mentors.away", data_to_submit(page.select_one("main form")), id=mentor.id)
+    assert mentor.away_until == days(6).date()
