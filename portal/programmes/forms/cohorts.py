@@ -305,6 +305,7 @@ class JudgeForm(ReasonInBothLanguages, BlankForm):
 class DropForm(ReasonInBothLanguages, BlankForm):
     """Why a milestone is given up."""
 
+    seen = SeenFingerprint()
     reason = Prose(
         _("Why do you drop it?"),
         description=_("The company reads this."),

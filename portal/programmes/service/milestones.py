@@ -291,6 +291,11 @@ def remind_anew(milestone: Milestone, *, now: datetime) -> None:
         forget_reminder(milestone.id, queries.NEAR)
 
 
+def progress_fingerprint(milestone: Milestone) -> str:
+    """Return a short hash of what is to be reached, and of whether it waits to be read."""
+    return short_hash(evidence_fingerprint(milestone), milestone.state is MilestoneState.SUBMITTED)
+
+
 def drop(
     milestone: Milestone,
     *,
@@ -299,8 +304,12 @@ def drop(
     now: datetime,
     by_language: Bilingual | None = None,
     together: bool = False,
+    seen: str | None = None,
 ) -> None:
     """Drop a milestone with a reason; with `together`, also untouched ones planned with it."""
+    lock(milestone)
+    if seen and seen != progress_fingerprint(milestone):
+        raise Mistake("seen", REWORDED)
     siblings = queries.planned_together(milestone) if together else ()
     dropped = defaultdict(list)
     for each in (milestone, *(other for other in siblings if policy.judges(actor, other))):

@@ -148,14 +148,12 @@ def drop_milestone(milestone: Milestone, form: DropForm) -> ResponseReturnValue:
     """Give a milestone up."""
     if form.accepted:
         service.drop(
-            milestone,
-            reason=form.reason.data or "",
-            by_language=form.reason_by_language(),
-            together=bool(form.together and form.together.data),
-            actor=current_actor(),
-            now=request_time(),
-        )
+            milestone, reason=form.reason.data or "", by_language=form.reason_by_language(),
+            together=bool(form.together and form.together.data), seen=form.seen.data,
+            actor=current_actor(), now=request_time(),
+        )  # fmt: skip
         flash(_("The milestone is dropped."))
         return redirect_to_milestone(milestone)
+    form.seen.current = service.progress_fingerprint(milestone)
     may = MILESTONE.offers("drop", milestone, actor=current_actor())
     return form.page("programmes/cohorts/drop.html", milestone=milestone, may=may)

@@ -7,6 +7,7 @@ from portal.extensions import db
 from portal.models import CohortState, Milestone, ParticipationState, Programme
 from portal.programmes.queries.report_sections import Period, milestones
 from tests.factories.base import days
+from tests.support.browser import data_to_submit
 
 
 @pytest.fixture
@@ -59,3 +60,17 @@ def test_the_funder_reads_once_of_one_that_was_dropped_reworded_and_given_again(
     with app.app_context():
         section = milestones(db.session.get_one(Programme, programme_id), period)
     assert [row[1] for row in section.rows] == ["Ten customers"]
+
+
+def test_one_that_was_handed_in_meanwhile_is_not_dropped_unread(
+    browser, another_browser, make, milestone
+):
+    form = browser.get("programmes.drop_milestone", id=milestone.id).select_one("main form")
+    typed = data_to_submit(form) | {"reason": "Out of reach."}
+    another_browser.sign_in(make.colleague(milestone.participation.organisation))
+    another_browser.fill("programmes.hand_in", {"evidence": "Ten contracts."}, id=milestone.id)
+    page = browser.send("programmes.drop_milestone", typed, id=milestone.id, expect=422)
+    assert ("Read it once more" in page.text, milestone.state) == (True, "submitted")
+    again = data_to_submit(page.select_one("main form"))
+    browser.send("programmes.drop_milestone", again, id=milestone.id)
+    assert milestone.state == "dropped"
