@@ -15,7 +15,7 @@ from portal.platform.language import translate_sentence
 from portal.programmes.queries.answers import Questionnaire
 from portal.programmes.service.applications import CHANGED
 from portal.web.forms.fields import MaxLength, Prose
-from portal.web.forms.form import BlankForm, Form
+from portal.web.forms.form import BlankForm, Form, SeenFingerprint
 from portal.web.forms.organisations import OrganisationField
 
 
@@ -88,6 +88,7 @@ class DropForm(BlankForm):
 class WithdrawForm(BlankForm):
     """Why an application is withdrawn, for whoever wants to say."""
 
+    seen = SeenFingerprint()
     reason = Prose(
         _("Why do you withdraw?"),
         description=_("You need not say. The programme team reads it."),

@@ -49,6 +49,10 @@ ALREADY = Sentence(
 CHANGED = Sentence(
     N_("An answer was changed since you opened this page. Read it once more, then send.")
 )
+PLACE_SINCE = Sentence(
+    N_("A place was offered or accepted since you opened this page. Read what you would give up.")
+)
+WITH_A_PLACE = (ApplicationState.OFFERED, ApplicationState.ACCEPTED)
 
 
 def begin(call: Call, organisation: Organisation, *, actor: Actor, now: datetime) -> Application:
@@ -145,9 +149,21 @@ def next_reference(call: Call, *, now: datetime) -> str:
     return answer_rules.reference(year, counters.take_next_number(f"application-{year}"))
 
 
-def withdraw(application: Application, *, reason: str = "", actor: Actor, now: datetime) -> None:
-    """Withdraw an application, and end its offer, decision and participation."""
+def withdraw(
+    application: Application,
+    *,
+    reason: str = "",
+    seen: str | None = None,
+    actor: Actor,
+    now: datetime,
+) -> None:
+    """Withdraw an application, and end its offer, decision and participation.
+
+    `seen` is the state that the page showed: no place is given up that it did not warn of.
+    """
     lock(application)
+    if seen and seen != application.state.value and application.state in WITH_A_PLACE:
+        raise Mistake("seen", PLACE_SINCE)
     sent = application.state is not ApplicationState.DRAFT
     had_place = application.state is ApplicationState.ACCEPTED
     step = APPLICATION.make("withdraw", application, actor=actor, now=now)

@@ -210,9 +210,10 @@ def withdraw(application: Application, form: WithdrawForm) -> ResponseReturnValu
     """Withdraw an application, whatever has become of it."""
     actor = current_actor()
     if form.accepted:
-        reason = form.reason.data or ""
-        service.withdraw(application, reason=reason, actor=actor, now=request_time())
+        reason, seen = form.reason.data or "", form.seen.data
+        service.withdraw(application, reason=reason, seen=seen, actor=actor, now=request_time())
         flash(_("The application is withdrawn."))
         return redirect(url_for(".application", id=application.id))
+    form.seen.current = application.state.value
     may = APPLICATION.offers("withdraw", application, actor=actor)
     return form.page("programmes/applications/withdraw.html", application=application, may=may)

@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import (
+    ApplicationState,
     AuditEvent,
     Cohort,
     OfferState,
@@ -18,6 +19,7 @@ from portal.programmes.queries.cohorts import miscounts
 from portal.programmes.rules.applications import GRACE_PERIOD
 from tests.feature.programmes.offers.records import BEFORE, ENDS
 from tests.feature.programmes.records import actions, adds_up, mails
+from tests.support.browser import data_to_submit
 
 
 def test_an_offer_that_nobody_answered_ends_by_itself_once(
@@ -157,3 +159,21 @@ def test_a_command_counts_the_places_afresh(app, session, offer):
     told = f"The cohort {offer.cohort_id} holds 2 places, but its open offers"
     assert done.output.startswith(told)
     assert done.output.endswith("companies need 1.\n")
+
+
+@pytest.mark.parametrize("is_signed", [False, True])
+def test_an_older_form_to_withdraw_gives_up_no_place_that_came_since(
+    at, browser, call, offer, application, founder, is_signed
+):
+    at(BEFORE)
+    application.state, application.waiting_rank = ApplicationState.WAITLISTED, 1
+    browser.sign_in(founder)
+    form = browser.get("programmes.withdraw", id=application.id).select_one("main form")
+    application.state, application.waiting_rank = ApplicationState.OFFERED, None
+    if is_signed:
+        browser.fill("programmes.accept_offer", {"agrees": "y"}, id=application.id)
+    page = browser.send("programmes.withdraw", data_to_submit(form), id=application.id, expect=422)
+    assert ("goes to somebody else" in page.text, call.cohort.held) == (True, 1)
+    again = data_to_submit(page.select_one("main form"))
+    browser.send("programmes.withdraw", again, id=application.id)
+    assert (application.state, call.cohort.held) == ("withdrawn", 0)
