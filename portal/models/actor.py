@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement
+from sqlalchemy import ColumnElement, false
 from sqlalchemy.orm import QueryableAttribute
 
 from portal.models.governance.words import BodyKind, SeatRole
@@ -93,6 +93,10 @@ class Actor:
     def member_ids(self) -> tuple[UUID, ...]:
         """Those of their organisations that are members in good standing."""
         return tuple(each.organisation_id for each in self.standings if each.member)
+
+    def is_proven_as(self, person_id: QueryableAttribute[UUID]) -> ColumnElement[bool]:
+        """Return what is true where a role names this person, if their address is proven."""
+        return person_id == self.id if self.verified else false()
 
     def is_outside(self, organisation_id: QueryableAttribute[UUID]) -> ColumnElement[bool]:
         """Return what is true of a column where it holds no organisation of this person's."""

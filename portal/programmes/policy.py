@@ -289,7 +289,7 @@ def is_mentor(actor: Actor, mentor: Mentor) -> bool:
 
 def manages_hours(actor: Actor, mentor: Mentor) -> bool:
     """The mentor themselves, and the programme team."""
-    return is_mentor(actor, mentor) or runs_programmes(actor)
+    return (actor.verified and is_mentor(actor, mentor)) or runs_programmes(actor)
 
 
 def runs_mentor(actor: Actor, _mentor: Mentor) -> bool:

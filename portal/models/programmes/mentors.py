@@ -139,7 +139,7 @@ class Mentoring(Row):
             return select(cls)
         own = Participation.organisation_id.in_(actor.organisation_ids)
         rows = select(cls).join(cls.participation).join(cls.mentor)
-        return rows.where(or_(own, Mentor.person_id == actor.id))
+        return rows.where(or_(own, actor.is_proven_as(Mentor.person_id)))
 
 
 def word_of(side: SessionSide) -> Enum:
@@ -223,7 +223,7 @@ class MentorSession(Scheduled, Row):
         if actor.works_on(StaffRole.PROGRAMMES):
             return select(cls)
         mentors = Mentor.visible_to(actor).with_only_columns(Mentor.id)
-        themselves = select(Mentor.id).where(Mentor.person_id == actor.id)
+        themselves = select(Mentor.id).where(actor.is_proven_as(Mentor.person_id))
         companies = select(Participation.id).where(
             Participation.organisation_id.in_(actor.organisation_ids)
         )

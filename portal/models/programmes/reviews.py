@@ -132,7 +132,7 @@ class Review(Row):
             return rows.where(
                 outside, cls.application_id.not_in(select_conflicted_applications(actor))
             )
-        own = cls.reviewer_id.in_(select(Reviewer.id).where(Reviewer.person_id == actor.id))
+        own = cls.reviewer_id.in_(select(Reviewer.id).where(actor.is_proven_as(Reviewer.person_id)))
         return select(cls).where(own, cls.state != ReviewState.VOID)
 
 

@@ -309,7 +309,7 @@ def own_participations(actor: Actor) -> Sequence[Participation]:
 
 def select_sessions_on_desk(actor: Actor, *, now: datetime) -> AnySelect:
     """Select the times with mentors that somebody has to confirm, and those that come next."""
-    is_mentor = Mentor.person_id == actor.id
+    is_mentor = actor.is_proven_as(Mentor.person_id)
     is_company = Participation.organisation_id.in_(actor.organisation_ids)
     coming = and_(
         MentorSession.state == SessionState.BOOKED,

@@ -170,7 +170,8 @@ def own_reviews(actor: Actor) -> Sequence[ResultRow]:
         ConflictOfInterest.state == ConflictState.OPEN,
     )
     begun = select(ReviewScore.id).where(ReviewScore.review_id == Review.id)
-    ready = select(Reviewer.id).filter_by(person_id=actor.id, state=ReviewerState.READY)
+    own = select(Reviewer.id).where(actor.is_proven_as(Reviewer.person_id))
+    ready = own.where(Reviewer.state == ReviewerState.READY)
     latest = ready.order_by(Reviewer.id.desc()).limit(MOST_STAGES)
     statement = (
         select(

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from flask import Blueprint, flash, redirect, render_template, url_for
+from flask import Blueprint, flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
@@ -79,6 +79,8 @@ def week(mentor: Mentor) -> ResponseReturnValue:
     """Show a mentor who comes when, what was agreed last time, and what waits for them."""
     if mentor.accepted_at is None:
         return redirect(url_for(".accept", id=mentor.id))
+    if not current_actor().verified:
+        return redirect(url_for("members.confirm_address", next=request.path))
     now = request_time()
     coming = session_queries.coming_sessions(mentor, now=now)
     companies = mentoring_queries.mentorings_of_mentor(mentor)

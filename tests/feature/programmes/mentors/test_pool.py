@@ -200,3 +200,20 @@ def test_who_only_claims_the_address_does_not_become_the_mentor(browser, session
     assert (mentor.accepted_at, mentor.ended_on) == (None, None)
     page = browser.get("mentors.accept", id=mentor.id)
     assert "Confirm your e-mail address first" in page.main.text
+
+
+def test_a_mentor_who_must_prove_the_address_again_reads_of_no_company(
+    browser, make, ola, mentor, mentoring, company
+):
+    booked = make.MentorSession(
+        mentor=mentor, participation=mentoring.participation, state="booked", starts_at=days(1)
+    )
+    browser.sign_in(ola)
+    open_to_all = (("site.desk", {}), ("mentors.mentor", {"id": mentor.id}))
+    assert all(company.display_name in browser.get(page, **at).text for page, at in open_to_all)
+    ola.verified_at = None
+    assert not any(company.display_name in browser.get(page, **at).text for page, at in open_to_all)
+    browser.get("mentors.mentoring", id=mentoring.id, expect=404)
+    browser.get("mentors.session", id=booked.id, expect=404)
+    browser.get("mentors.week", expect=302)
+    assert browser.response.location.startswith("/confirm-address")

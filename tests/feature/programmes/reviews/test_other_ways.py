@@ -115,3 +115,13 @@ def test_who_only_claims_the_address_does_not_answer_for_its_owner(
     stranger.verified_at = days(0)
     browser.fill("programmes.accept_reviewing", answers, id=reviewer.id)
     assert reviewer.state == "ready"
+
+
+def test_a_reviewer_who_must_prove_the_address_again_reads_no_application(browser, read):
+    [review] = read("Nordlys", 40)
+    browser.sign_in(review.reviewer.person)
+    link = f"a[href*='{review.id}']"
+    assert browser.get("programmes.reviews").select(link)
+    review.reviewer.person.verified_at = None
+    assert not browser.get("programmes.reviews").select(link)
+    browser.get("programmes.review", id=review.id, expect=404)
