@@ -2,6 +2,7 @@
 
 from typing import Protocol
 
+from portal.initiatives.rules import role_in
 from portal.models import (
     Actor,
     CatalogueItem,
@@ -33,16 +34,12 @@ def runs(actor: Actor, _initiative: Initiative) -> bool:
 
 def works_in(actor: Actor, initiative: Initiative | None) -> bool:
     """Everybody of the initiative, and the programme team."""
-    team = initiative.team if initiative else ()
-    return office(actor) or any(each.person_id == actor.id for each in team)
+    return office(actor) or role_in(actor, initiative) is not None
 
 
 def leads(actor: Actor, initiative: Initiative | None) -> bool:
     """Those who lead the initiative, and the programme team."""
-    team = initiative.team if initiative else ()
-    return office(actor) or any(
-        each.person_id == actor.id and each.role is InitiativeRole.LEAD for each in team
-    )
+    return office(actor) or role_in(actor, initiative) is InitiativeRole.LEAD
 
 
 def leads_part(actor: Actor, part: PartOfInitiative) -> bool:

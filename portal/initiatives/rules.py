@@ -6,10 +6,13 @@ from uuid import UUID
 
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.models import (
+    Actor,
     CatalogueItem,
     HelpAudience,
     HelpRequest,
     HelpState,
+    Initiative,
+    InitiativeRole,
     InitiativeState,
 )
 
@@ -22,6 +25,12 @@ TOO_MANY = N_("There is not so much of it left this year: only %(left)s.")
 CORRECTED_WITHIN = timedelta(days=30)
 #: Slugs that the portal's own routes below /initiatives use.
 RESERVED = frozenset({"catalogue", "contracts", "new", "partners", "people", "requests"})
+
+
+def role_in(actor: Actor, initiative: Initiative | None) -> InitiativeRole | None:
+    """Return somebody's role. It was given by their address, so it counts once that is proven."""
+    team = initiative.team if initiative and actor.verified else ()
+    return next((each.role for each in team if each.person_id == actor.id), None)
 
 
 def is_offered(item: CatalogueItem) -> bool:

@@ -70,3 +70,11 @@ def test_strangers_do_not_read_the_unlisted_employer_of_an_expert(browser, make,
         make.InitiativePartner(initiative=expert.initiative, organisation=employer)
     page = browser.get("initiatives.initiative", slug=expert.initiative.slug)
     assert ("Expert, Ravn" in page.text) is (firm != "unlisted")
+
+
+def test_a_role_changes_nothing_before_the_address_is_proven(browser, expert):
+    slug = expert.initiative.slug
+    expert.person.verified_at = None
+    browser.sign_in(expert.person)
+    browser.get("initiatives.edit", slug=slug, expect=403)
+    browser.get("initiatives.add_person", slug=slug, expect=403)
