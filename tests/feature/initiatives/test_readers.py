@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import Affiliation, InitiativeRole, InitiativeState
+from portal.models import Affiliation, InitiativeRole, InitiativeState, PersonState
 from tests.factories.base import days
 from tests.support.own_data import in_copy
 
@@ -78,3 +78,11 @@ def test_a_role_changes_nothing_before_the_address_is_proven(browser, expert):
     browser.sign_in(expert.person)
     browser.get("initiatives.edit", slug=slug, expect=403)
     browser.get("initiatives.add_person", slug=slug, expect=403)
+
+
+def test_somebody_blocked_is_not_named_on_the_public_page(browser, make):
+    expert = make.InitiativePerson(person__name="Yuki Tanaka", listed=True)
+    slug = expert.initiative.slug
+    assert "Yuki Tanaka" in browser.get("initiatives.initiative", slug=slug).text
+    expert.person.state = PersonState.BLOCKED
+    assert "Yuki Tanaka" not in browser.get("initiatives.initiative", slug=slug).text
