@@ -95,3 +95,23 @@ def test_the_account_that_is_kept_hears_what_became_of_a_thought(app, session, m
     session.rollback()
     told = select(OutgoingMail.recipient).where(OutgoingMail.text.contains("Tea."))
     assert session.scalars(told).all() == [kept.email]
+
+
+def test_who_answered_for_a_member_with_a_merged_account_hears_the_outcome(app, session, make):
+    firm = make.voting_member()
+    make.colleague(firm, "representative")
+    old, kept = make.colleague(firm, "member"), make.colleague(firm, "member")
+    asked = make.Consultation()
+    voice = {"organisation": firm, "author": old, "sent_at": clock.now()}
+    make.ConsultationAnswer(
+        response=make.ConsultationResponse(consultation=asked, **voice),
+        question=make.ConsultationQuestion(consultation=asked), text="Tea.", outcome="partly",
+    )  # fmt: skip
+    merge_people(app, session, make, kept, old)
+    asked.state = ConsultationState.ANSWERED
+    session.commit()
+    with app.app_context():
+        notify_contributors(str(asked.id))
+    session.rollback()
+    told = select(OutgoingMail.recipient).where(OutgoingMail.text.contains("Tea."))
+    assert session.scalars(told).all() == [kept.email]

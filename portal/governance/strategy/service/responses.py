@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import and_, select, update
+from sqlalchemy import and_, func, select, update
 from sqlalchemy.orm import selectinload
 
 from portal.core.errors import Mistake, Refused, present
@@ -275,7 +275,9 @@ def recipients_of(response: ConsultationResponse, *, now: datetime) -> Sequence[
         ),
     )
     wrote = (Person.id == response.author_id) | Person.id.in_(saved_by)
-    authors = people_to_notify(organisation_id, wrote & is_reachable(), now=now)
+    # An answer stays with an account that was merged.
+    accounts = select(func.coalesce(Person.merged_into_id, Person.id)).where(wrote).correlate(None)
+    authors = people_to_notify(organisation_id, Person.id.in_(accounts) & is_reachable(), now=now)
     return authors or representatives_of(organisation_id, now=now)
 
 
