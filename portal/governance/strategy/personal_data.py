@@ -1,6 +1,6 @@
 """What the strategy and its consultations keep about people."""
 
-from sqlalchemy import ColumnElement, case, exists, or_, select
+from sqlalchemy import ColumnElement, case, exists, func, or_, select
 
 from portal.core.wording import N_
 from portal.models import (
@@ -8,19 +8,26 @@ from portal.models import (
     ConsultationAnswer,
     ConsultationResponse,
     ConsultationState,
+    Organisation,
     Person,
     Strategy,
     StrategyAction,
     StrategyAim,
 )
 from portal.models.governance.strategies import INTERNAL
+from portal.platform.organisations import still_belongs
 from portal.platform.personal_data import DataCategory, DataSubject, Erasure, by_person, register
 
 RECORD = N_("How the cluster came to its strategy is part of its record.")
 #: Drafts of the strategy, and versions that were a mistake, are the office's.
 SHOWN = Strategy.state.not_in(INTERNAL)
-#: What became of a thought is the office's until it is published.
-OUTCOME = case((Consultation.state == ConsultationState.ANSWERED, ConsultationAnswer.outcome))
+STILL_THEIRS = ConsultationResponse.organisation_id.is_(None) | still_belongs(
+    ConsultationResponse.author_id, func.coalesce(Organisation.merged_into_id, Organisation.id)
+)
+#: What became of a thought is the office's until it is published, and then its giver's.
+OUTCOME = case(
+    ((Consultation.state == ConsultationState.ANSWERED) & STILL_THEIRS, ConsultationAnswer.outcome)
+)
 
 
 def are_written_by(subject: DataSubject) -> ColumnElement[bool]:
@@ -82,8 +89,10 @@ CATEGORIES = (
         model=ConsultationAnswer,
         belongs_to=are_written_by,
         exported=(ConsultationAnswer.text, ConsultationAnswer.number, OUTCOME.label("outcome")),
-        joined=lambda rows: rows.join(ConsultationAnswer.response).join(
-            ConsultationResponse.consultation
+        joined=lambda rows: (
+            rows.join(ConsultationAnswer.response)
+            .join(ConsultationResponse.consultation)
+            .outerjoin(ConsultationResponse.organisation)
         ),
         on_erasure=Erasure.KEPT,
         reason=RECORD,

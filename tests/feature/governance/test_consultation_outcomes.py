@@ -1,8 +1,9 @@
 """What became of a thought is read by whoever gave it once the office has published it."""
 
 import pytest
+from sqlalchemy import select
 
-from portal.models import ConsultationState, ThoughtOutcome
+from portal.models import Affiliation, ConsultationState, ThoughtOutcome
 from tests.factories import days
 from tests.support.own_data import in_copy
 
@@ -90,3 +91,21 @@ def test_only_a_colleagues_later_rewording_stops_publishing(browser, another_bro
         assert consultation.state is ConsultationState.PUBLISHED
         browser.press("governance.consultation", "Publish what became of it", id=id)
     assert consultation.state is ConsultationState.ANSWERED
+
+
+@pytest.mark.both_databases
+def test_a_copy_does_not_tell_who_left_what_became_of_a_thought(app, browser, session, make):
+    consultation = make.Consultation(state=ConsultationState.ANSWERED)
+    response = make.ConsultationResponse(consultation=consultation, sent_at=days(-3))
+    response.author = kari = make.colleague(response.organisation)
+    thought = make.ConsultationAnswer(
+        response=response, question=make.ConsultationQuestion(consultation=consultation),
+        outcome=ThoughtOutcome.PARTLY, reason_en="Too dear.",
+    )  # fmt: skip
+    role = session.scalars(select(Affiliation).filter_by(person_id=kari.id)).one()
+    browser.sign_in(make.colleague(response.organisation, "administrator"))
+    browser.fill("members.end_affiliation", slug=response.organisation.slug, id=role.id)
+    browser.sign_in(kari)
+    browser.get("governance.consultation_thought", id=thought.id, expect=404)
+    [row] = in_copy(app, kari, "consultation_answers")
+    assert (row["text"], row["outcome"]) == (thought.text, None)
