@@ -21,7 +21,7 @@ from portal.platform.auth.who import current_actor, request_time
 from portal.platform.cluster import today
 from portal.platform.language import translate
 from portal.web.forms.fields import Between, DayField, MaxLength, NewKey, Prose, WholeField
-from portal.web.forms.form import BlankForm, Form, SeenVersion
+from portal.web.forms.form import BlankForm, Edited, Form, SeenVersion
 from portal.web.forms.words import WordField, choices
 
 TEXT = MaxLength(3000)
@@ -193,7 +193,7 @@ class DeliverForm(Form):
             )  # fmt: skip
 
 
-class CorrectForm(DeliverForm):
+class CorrectForm(Edited, DeliverForm):
     """The same about what was noted already, perhaps on the wrong request."""
 
     quantity = WholeField(

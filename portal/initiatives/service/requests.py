@@ -33,6 +33,7 @@ from portal.platform.cluster import today
 from portal.platform.locks import lock
 from portal.platform.organisations import people_who_bind, require_unmerged
 from portal.platform.signals import GivenHelp
+from portal.platform.versions import require_version
 
 ANSWERED = Sentence(N_("This request waits for no answer now."))
 CHANGED = Sentence(
@@ -245,8 +246,9 @@ def deliver(
 
 
 def correct(
-    request: HelpRequest, quantity: int, *, delivered_on: date, actor: Actor, now: datetime
-) -> None:
+    request: HelpRequest, quantity: int, *, delivered_on: date, version: int | None = None,
+    actor: Actor, now: datetime,
+) -> None:  # fmt: skip
     """Put right how much a company got, or that it got nothing yet; aid and benefit follow."""
     if not policy.answers(actor, request):
         raise NotAllowed
@@ -257,6 +259,7 @@ def correct(
         raise Refused(TOO_LATE)
     if (quantity, delivered_on) == (request.delivered, request.delivered_on):
         return
+    require_delivery_seen(request, version)
     if quantity == 0:
         still_deliver(request, corrects=last, actor=actor, now=now)
         return
@@ -273,6 +276,13 @@ def correct(
     record(HelpAction.CORRECTED, request, actor=actor, now=now)
     if more and request.price_ore:
         notify_company(request, letters.CORRECTED, now=now)
+
+
+def require_delivery_seen(request: HelpRequest, version: int | None) -> None:
+    """Refuse a page that was opened before a delivery was put right."""
+    if version is not None:
+        noted = {"quantity": request.delivered, "delivered_on": request.delivered_on}
+        require_version(request, version, theirs=noted)
 
 
 def still_deliver(

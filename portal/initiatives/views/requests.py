@@ -180,10 +180,9 @@ def correct(help_request: HelpRequest, form: CorrectForm) -> ResponseReturnValue
         in_time = queries.can_be_corrected(help_request, now=request_time())
         closed = None if in_time else service.TOO_LATE
         return form.page("initiatives/deliver.html", help_request=help_request, closed=closed)
-    quantity, day = form.quantity.data, form.delivered_on.data
-    service.correct(
-        help_request, quantity, delivered_on=day, actor=current_actor(), now=request_time()
-    )
+    quantity, day, version = form.quantity.data, form.delivered_on.data, form.edited_version.data
+    actor, now = current_actor(), request_time()
+    service.correct(help_request, quantity, delivered_on=day, version=version, actor=actor, now=now)
     flash(_("Saved."))
     return back_to(help_request)
 

@@ -104,3 +104,14 @@ def test_the_search_says_that_an_initiative_has_ended(browser, make):
     browser.send("initiatives.move", slug=centre.slug, move="end")
     [found] = browser.get("search.results", q="lanterns").select("main a[href^='/initiatives/']")
     assert found.text.strip() == "Lanterns (Ended)"
+
+
+def test_an_older_page_does_not_undo_a_colleagues_correction(browser, agreed):
+    browser.fill("initiatives.deliver", id=agreed.id)
+    older = filled_in(browser.get("initiatives.correct", id=agreed.id).select_one("main form"))
+    for _twice in range(2):
+        browser.send("initiatives.correct", older | {"quantity": "4", "was_all": "y"}, id=agreed.id)
+    page = browser.send("initiatives.correct", older, id=agreed.id, expect=409)
+    assert (page.select_one(".theirs p").text, agreed.delivered) == ("4", 4)
+    browser.send("initiatives.correct", filled_in(page.select_one("main form")), id=agreed.id)
+    assert agreed.delivered == 10
