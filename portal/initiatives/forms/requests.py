@@ -209,6 +209,7 @@ class CorrectForm(Edited, DeliverForm):
 class RateForm(BlankForm):
     """How good it was."""
 
+    seen_version = SeenVersion()
     rating = WholeField(
         _("How was it?"),
         [

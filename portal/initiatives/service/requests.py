@@ -46,6 +46,9 @@ YEAR_USED_UP = N_("There is not so much left for %(year)s, when it was agreed: o
 TOO_LATE = Sentence(
     N_("This can be put right for 30 days, as long as the company has not said how it was.")
 )
+NOTED_ANEW = Sentence(
+    N_("What is noted below was changed since you opened this page. Read it, then answer.")
+)
 NOT_DELIVERED = Sentence(N_("You can say how it was once you have it."))
 
 
@@ -352,13 +355,17 @@ def count_as_benefit(
         signals.send(signals.HELP_GIVEN, delivery, actor=actor, now=now)
 
 
-def rate(request: HelpRequest, rating: int, *, actor: Actor, now: datetime) -> None:
+def rate(
+    request: HelpRequest, rating: int, *, version: int | None = None, actor: Actor, now: datetime
+) -> None:
     """Say how good it was, from one to five. It can be said anew."""
     if not policy.speaks(actor, request):
         raise NotAllowed
     lock(request)
     if request.state is not HelpState.DELIVERED:
         raise Refused(NOT_DELIVERED)
+    if request.rating is None and version not in {None, request.version}:  # the first settles it
+        raise Mistake("rating", NOTED_ANEW)
     request.rating = rating
     record(HelpAction.RATED, request, actor=actor, now=now)
 

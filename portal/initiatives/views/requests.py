@@ -224,6 +224,7 @@ def rate(help_request: HelpRequest, form: RateForm) -> ResponseReturnValue:
     """Say how good it was."""
     if not form.accepted:
         return render_request(help_request, form)
-    service.rate(help_request, form.rating.data, actor=current_actor(), now=request_time())
+    rating, version = form.rating.data, form.seen_version.data
+    service.rate(help_request, rating, version=version, actor=current_actor(), now=request_time())
     flash(_("Thank you. They see it, and so do we."), "good")
     return back_to(help_request)

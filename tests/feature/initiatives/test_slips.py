@@ -115,3 +115,17 @@ def test_an_older_page_does_not_undo_a_colleagues_correction(browser, agreed):
     assert (page.select_one(".theirs p").text, agreed.delivered) == ("4", 4)
     browser.send("initiatives.correct", filled_in(page.select_one("main form")), id=agreed.id)
     assert agreed.delivered == 10
+
+
+def test_a_rating_settles_no_number_that_the_company_has_not_seen(browser, another_browser, agreed):
+    browser.fill("initiatives.deliver", {"quantity": "3", "was_all": "y"}, id=agreed.id)
+    another_browser.sign_in(agreed.asked_by, now=NOW)
+    page = another_browser.get("initiatives.help_request", id=agreed.id)
+    older = filled_in(page.select_one("form[action$='/rate']")) | {"rating": "5"}
+    browser.fill("initiatives.correct", {"quantity": "10"}, id=agreed.id)
+    page = another_browser.send("initiatives.rate", older, id=agreed.id, expect=422)
+    assert ("was changed since you opened" in page.text, agreed.rating) == (True, None)
+    anew = filled_in(page.select_one("form[action$='/rate']"))
+    for rating in ("5", "4"):
+        another_browser.send("initiatives.rate", anew | {"rating": rating}, id=agreed.id)
+    assert agreed.rating == 4
