@@ -156,7 +156,7 @@ class ChangeTaskForm(Edited, TaskFields):
         return form
 
 
-class DoneForm(Form):
+class DoneForm(Edited, Form):
     """What came of a task."""
 
     note = Prose(_("What came of it?"), [TEXT])

@@ -181,12 +181,16 @@ def change_task(
         notify_former_owner(task, before, actor=actor, now=now)
 
 
-def finish_task(task: AssessmentTask, note: str, *, actor: Actor, now: datetime) -> None:
+def finish_task(
+    task: AssessmentTask, note: str, *, version: int | None = None, actor: Actor, now: datetime
+) -> None:
     """Say that a task is done, and what came of it."""
     if not policy.does(actor, task):
         raise NotAllowed
     lock(task)
     if task.done_at is None:
+        if version is not None:  # it may have been reworded, of which nobody gets a letter
+            require_version(task, version, theirs={})
         task.done_at, task.note = now, note
         audit.record(AssessmentAction.TASK_DONE, task, actor=actor, now=now)
     elif note not in ("", task.note):

@@ -219,7 +219,8 @@ def task(task: AssessmentTask, form: DoneForm) -> ResponseReturnValue:
     if not form.accepted:
         runs = policy.office(actor)
         return form.page("excellence/assessments/task.html", task=task, runs=runs)
-    service.finish_task(task, form.note.data or "", actor=actor, now=request_time())
+    note, version = form.note.data or "", form.edited_version.data
+    service.finish_task(task, note, version=version, actor=actor, now=request_time())
     flash(_("Done. Thank you."), "good")
     if policy.office(actor):
         return redirect(url_for(".assessment", id=task.assessment_id))

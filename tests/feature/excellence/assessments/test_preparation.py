@@ -358,3 +358,14 @@ def test_a_new_day_gives_a_task_anew_only_if_it_was_done(browser, session, make,
     text = " ".join(session.scalars(select(OutgoingMail.text)).one().split())
     assert ("You were given a task" in text) == is_done
     assert ("has a new deadline" in text) != is_done
+
+
+def test_a_task_that_was_reworded_meanwhile_is_not_done_unread(browser, make, office):
+    task = make.AssessmentTask(owner=office, title="Find the statutes")
+    older = data_to_submit(browser.get("assessments.task", id=task.id).select_one("main form"))
+    browser.fill("assessments.change_task", {"title": "Translate the statutes"}, id=task.id)
+    page = browser.send("assessments.task", older | {"note": "Found."}, id=task.id, expect=422)
+    assert (page.h1.text, task.done_at) == ("Translate the statutes", None)
+    for _twice in range(2):
+        browser.send("assessments.task", data_to_submit(page.select_one("main form")), id=task.id)
+    assert task.note == "Found."
