@@ -19,7 +19,7 @@ from portal.models import Assessment, AssessmentScore, AssessmentTask
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.choices import as_id, keep_choice
 from portal.web.forms.fields import DayField, MaxLength, NewKey, Prose, Trimmed, WholeField
-from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.form import BlankForm, Edited, EditedVersion, Form
 from portal.web.forms.uploads import UploadField
 
 TEXT = MaxLength(5000)
@@ -42,6 +42,7 @@ class BeginForm(Form):
 class VisitForm(Form):
     """When the experts come."""
 
+    edited_version = EditedVersion()
     first = DayField(_("First day of the visit"), [InputRequired(_("Choose a day."))])
     last = DayField(_("Last day of the visit"), [InputRequired(_("Choose a day."))])
 
@@ -49,7 +50,8 @@ class VisitForm(Form):
     def about(cls, assessment: Assessment) -> Self:
         """Begin with the days that are planned."""
         first, last = rules.visit_days(assessment)
-        return cls(data={"first": first, "last": last})
+        days = {"first": first, "last": last}
+        return cls(data=days, edited_version=assessment.version)
 
 
 class GiveUpForm(BlankForm):

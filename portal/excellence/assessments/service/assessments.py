@@ -25,6 +25,7 @@ from portal.models import (
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.locks import lock
+from portal.platform.versions import require_version
 
 LONGEST_VISIT = timedelta(days=14)
 
@@ -84,7 +85,13 @@ def give_up(assessment: Assessment, reason: str, *, actor: Actor, now: datetime)
 
 
 def plan_visit(
-    assessment: Assessment, first: date, last: date, *, actor: Actor, now: datetime
+    assessment: Assessment,
+    first: date,
+    last: date,
+    *,
+    version: int | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> None:
     """Say when the experts come, also to them. They see the evidence until their last day ends."""
     if not policy.prepares(actor, assessment):
@@ -93,7 +100,10 @@ def plan_visit(
     if reason := rules.not_under_way(assessment):
         raise Refused(reason)
     require_possible_days(first, last, now=now)
-    is_new = rules.visit_days(assessment) != (first, last)
+    planned = rules.visit_days(assessment)
+    is_new = planned != (first, last)
+    if is_new and version is not None:
+        require_version(assessment, version, theirs={"first": planned[0], "last": planned[1]})
     assessment.visit_starts_at = rules.midnight(first)
     assessment.visit_ends_at = rules.midnight(last + timedelta(days=1))
     is_outdated = is_new and rules.is_old(assessment, now=now)

@@ -92,8 +92,9 @@ def visit(assessment: Assessment, form: VisitForm) -> ResponseReturnValue:
     if not form.accepted:
         closed = rules.not_under_way(assessment)
         return form.page("excellence/assessments/visit.html", assessment=assessment, closed=closed)
-    first, last = form.first.data, form.last.data
-    assessments.plan_visit(assessment, first, last, actor=current_actor(), now=request_time())
+    first, last, version = form.first.data, form.last.data, form.edited_version.data
+    actor, now = current_actor(), request_time()
+    assessments.plan_visit(assessment, first, last, version=version, actor=actor, now=now)
     flash(_("Saved."), "good")
     return redirect(url_for(".assessment", id=assessment.id))
 

@@ -305,3 +305,13 @@ def test_a_role_after_freezing_is_told_to_the_office_and_stops_its_answers(
     assert "Ana Sousa has a role here now" in page.text
     browser.fill("assessments.answer", {"answer": "All of them."}, id=question.id)
     assert not letters_to(session, expert.person.email)
+
+
+def test_an_older_page_does_not_move_the_visit_back(browser, session, office, frozen, expert):
+    older = data_to_submit(browser.get("assessments.visit", id=frozen.id).select_one("main form"))
+    later = {"first": f"{days(90):%Y-%m-%d}", "last": f"{days(91):%Y-%m-%d}"}
+    for _twice in range(2):
+        browser.send("assessments.visit", older | later, id=frozen.id)
+    page = browser.send("assessments.visit", older, id=frozen.id, expect=409)
+    assert len(page.select(".theirs")) == 2
+    assert len(letters_to(session, expert.person.email)) == 1
