@@ -5,6 +5,7 @@ from sqlalchemy import select
 
 from portal.models import Affiliation, ConsultationState, ThoughtOutcome
 from tests.factories import days
+from tests.support.browser import data_to_submit
 from tests.support.own_data import in_copy
 
 
@@ -109,3 +110,21 @@ def test_a_copy_does_not_tell_who_left_what_became_of_a_thought(app, browser, se
     browser.get("governance.consultation_thought", id=thought.id, expect=404)
     [row] = in_copy(app, kari, "consultation_answers")
     assert (row["text"], row["outcome"]) == (thought.text, None)
+
+
+def test_an_older_page_does_not_replace_a_colleagues_reason(browser, make):
+    consultation = make.Consultation(opens_on=days(-9).date(), closes_on=days(-2).date())
+    thought = make.ConsultationAnswer(
+        response=make.ConsultationResponse(consultation=consultation, sent_at=days(-3)),
+        question=make.ConsultationQuestion(consultation=consultation),
+        outcome=ThoughtOutcome.PARTLY, reason_en="Too dear.",
+    )  # fmt: skip
+    browser.sign_in(make.staff("membership"))
+    edit, which = "governance.answer_thoughts", {"id": consultation.id, "only": thought.id}
+    older = data_to_submit(browser.get(edit, **which).select_one("main form"))
+    for _twice in range(2):
+        browser.send(edit, older | {"reason": "Next year."}, **which)
+    page = browser.send(edit, older | {"reason_again": "For dyrt."}, expect=409, **which)
+    assert page.select_one(".theirs p").text == thought.reason_en == "Next year."
+    browser.send(edit, data_to_submit(page.select_one("main form")), **which)
+    assert thought.reason_nb == "For dyrt."

@@ -9,7 +9,7 @@ from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, InputRequired, ValidationError
+from wtforms.validators import DataRequired, InputRequired, Optional, ValidationError
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.core.errors import present
@@ -18,9 +18,12 @@ from portal.governance.strategy.forms.texts import LINE, TextsForm
 from portal.governance.strategy.queries import consultations as queries
 from portal.governance.strategy.queries import strategies as strategy_queries
 from portal.governance.strategy.service.consultations import (
+    ACTION,
+    AIM,
     ConsultationTerms,
     QuestionTerms,
     Verdict,
+    into_key,
     option_lines,
 )
 from portal.models import (
@@ -45,13 +48,12 @@ from portal.web.forms.fields import (
     Trimmed,
     WholeField,
 )
-from portal.web.forms.form import Edited, Form
+from portal.web.forms.form import Edited, EditedVersion, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.words import WordField, choices
 
 #: So many options a choice has at most.
 MOST_OPTIONS = 12
-AIM, ACTION = "aim", "action"
 
 
 class ConsultationForm(TextsForm):
@@ -244,6 +246,7 @@ class EditQuestionForm(Edited, QuestionForm):
 class VerdictForm(ReasonInBothLanguages):
     """What became of one thought, or of several that say the same."""
 
+    edited_version = EditedVersion(validators=[Optional()])  # only of one that is answered anew
     thoughts = SelectMultipleField(
         _("Thoughts"),
         widget=ListWidget(prefix_label=False),
@@ -292,7 +295,7 @@ class VerdictForm(ReasonInBothLanguages):
 
     def fill_in(self, thought: ConsultationAnswer) -> None:
         """Begin with what was said of a thought before."""
-        self.thoughts.data = [thought.id]
+        self.thoughts.data, self.edited_version.data = [thought.id], thought.version
         self.outcome.data = thought.outcome
         self.into.data = into_key(thought)
         self.reason.data, self.reason_again.data = in_order(Bilingual.of(thought, "reason"))
@@ -320,13 +323,6 @@ class VerdictForm(ReasonInBothLanguages):
 def name_thought(thought: ConsultationAnswer) -> str:
     """Return a thought behind its question, without which it may say nothing."""
     return f"{localized_text(thought.question, 'label')} – {thought.text}"
-
-
-def into_key(thought: ConsultationAnswer) -> str:
-    """Return the choice that stands for where a thought went."""
-    if thought.aim_id:
-        return f"{AIM}:{thought.aim_id}"
-    return f"{ACTION}:{thought.action_id}" if thought.action_id else ""
 
 
 def parts() -> list[SelectChoice]:

@@ -30,10 +30,12 @@ from portal.models import (
 )
 from portal.platform import audit, jobs
 from portal.platform.audit import About
+from portal.platform.language import in_order
 from portal.platform.locks import lock
 from portal.platform.versions import bump_version, require_version
 
 TELL = "consultations.tell"
+AIM, ACTION = "aim", "action"
 UNANSWERED = Sentence(
     N_("Some thoughts wait for an answer. Say what became of each of them before you publish.")
 )
@@ -336,6 +338,7 @@ def answer_thoughts(
     thoughts: Collection[ConsultationAnswer],
     verdict: Verdict,
     *,
+    version: int | None = None,
     actor: Actor,
     now: datetime,
 ) -> None:
@@ -346,11 +349,32 @@ def answer_thoughts(
     if reason := rules.is_not_over(consultation, now=now):
         raise Refused(reason)
     for thought in thoughts:
+        require_verdict_seen(thought, verdict, version)
         thought.outcome = verdict.outcome
         thought.aim_id, thought.action_id = verdict.aim_id, verdict.action_id
         thought.save_reason(verdict.reason)
     about = About(details=count_details(len(thoughts)))
     audit.record(ConsultationAuditAction.HANDLED, consultation, actor=actor, now=now, about=about)
+
+
+def require_verdict_seen(thought: ConsultationAnswer, new: Verdict, version: int | None) -> None:
+    """Refuse to replace what was said of a thought since its page was opened."""
+    if version is None:
+        return
+    lock(thought)
+    reason = Bilingual(thought.reason_en, thought.reason_nb)
+    saved = (thought.outcome, reason, thought.aim_id, thought.action_id)
+    if saved != (new.outcome, new.reason, new.aim_id, new.action_id):
+        reasons = dict(zip(("reason", "reason_again"), in_order(reason), strict=True))
+        theirs = {"outcome": thought.outcome, "into": into_key(thought), **reasons}
+        require_version(thought, version, theirs=theirs)
+
+
+def into_key(thought: ConsultationAnswer) -> str:
+    """Return the choice that stands for where a thought went."""
+    if thought.aim_id:
+        return f"{AIM}:{thought.aim_id}"
+    return f"{ACTION}:{thought.action_id}" if thought.action_id else ""
 
 
 def count_details(number: int) -> dict[str, object]:

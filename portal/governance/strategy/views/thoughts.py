@@ -50,8 +50,9 @@ def answer_thoughts(consultation: Consultation, form: VerdictForm) -> ResponseRe
     """Say what became of some thoughts; the next ones follow."""
     if not form.accepted:
         return form.page("governance/consultations/answer.html", consultation=consultation)
-    thoughts, actor = form.chosen_thoughts(), current_actor()
-    service.answer_thoughts(consultation, thoughts, form.verdict(), actor=actor, now=request_time())
+    thoughts, verdict, version = form.chosen_thoughts(), form.verdict(), form.edited_version.data
+    actor, now = current_actor(), request_time()
+    service.answer_thoughts(consultation, thoughts, verdict, version=version, actor=actor, now=now)
     flash(_("Saved. Contributors are told when you publish the outcome."), "good")
     return redirect(url_for(".answer_thoughts", id=consultation.id))
 
