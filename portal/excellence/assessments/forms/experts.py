@@ -16,7 +16,7 @@ from portal.excellence.assessments.queries import packs
 from portal.excellence.assessments.queries.packs import FrozenQuestion
 from portal.platform.auth.who import current_actor
 from portal.web.forms.fields import MaxLength, NewKey, Prose, WholeField
-from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.form import BlankForm, Edited, EditedVersion, Form
 
 QUESTION = MaxLength(2000)
 
@@ -24,6 +24,7 @@ QUESTION = MaxLength(2000)
 class ExpertScoreForm(Form):
     """What an expert thinks of one thing."""
 
+    edited_version = EditedVersion()
     points = WholeField(_("Points"), [Optional()])
     comment = Prose(_("Comment"), [TEXT])
     most = 0
@@ -35,7 +36,8 @@ class ExpertScoreForm(Form):
         scores = packs.own_scores(
             question.indicator_id, actor=current_actor(), assessment=assessment
         )
-        form = cls(obj=scores.get(question.indicator_id))
+        score = scores.get(question.indicator_id)
+        form = cls(obj=score, edited_version=score.version if score else 0)
         form.most = assessment.indicator_set.most_points
         form.points.description = gettext("From 0 to %(most)s.", most=form.most)
         return form

@@ -76,6 +76,7 @@ def give_score(
     points: int | None,
     *,
     comment: str,
+    version: int | None = None,
     actor: Actor,
     now: datetime,
 ) -> ExpertScore:
@@ -89,6 +90,8 @@ def give_score(
     if score is None:
         score = ExpertScore(expert=expert, indicator_id=indicator_id, created_at=now)
         db.session.add(score)
+    elif version is not None and (points, comment) != (score.points, score.comment):
+        require_version(score, version, theirs={"points": score.points, "comment": score.comment})
     score.points, score.comment = points, comment
     audit.record(AssessmentAction.SCORED, assessment, actor=actor, now=now)
     return score

@@ -125,13 +125,10 @@ def score(question: FrozenQuestion, form: ExpertScoreForm) -> ResponseReturnValu
     asks = request.form.get("then") == "ask"
     if form.is_worth_saving or not asks:
         expert_service.give_score(
-            question.pack.assessment,
-            question.indicator_id,
-            form.points.data,
-            comment=form.comment.data or "",
-            actor=current_actor(),
-            now=request_time(),
-        )
+            question.pack.assessment, question.indicator_id, form.points.data,
+            comment=form.comment.data or "", version=form.edited_version.data,
+            actor=current_actor(), now=request_time(),
+        )  # fmt: skip
     id, following = question.pack.assessment_id, question.position + 1
     if asks:
         return redirect(url_for(".ask", id=id, position=question.position))

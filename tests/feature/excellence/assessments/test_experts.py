@@ -315,3 +315,15 @@ def test_an_older_page_does_not_move_the_visit_back(browser, session, office, fr
     page = browser.send("assessments.visit", older, id=frozen.id, expect=409)
     assert len(page.select(".theirs")) == 2
     assert len(letters_to(session, expert.person.email)) == 1
+
+
+def test_going_on_from_an_older_tab_empties_no_score(browser, session, expert, frozen):
+    browser.sign_in(expert.person)
+    at = {"id": frozen.id, "position": 1}
+    older = data_to_submit(browser.get("assessments.pack_question", **at).select_one("form#score"))
+    for _twice in range(2):
+        browser.send("assessments.score", older | {"points": "3", "comment": "Well kept."}, **at)
+    page = browser.send("assessments.score", older, expect=409, **at)
+    assert [each.text for each in page.select(".theirs p")] == ["3", "Well kept."]
+    browser.send("assessments.score", data_to_submit(page.select_one("form#score")), **at)
+    assert session.scalars(select(ExpertScore.comment)).one() == ""
