@@ -178,7 +178,8 @@ class InitiativePerson(Row):
     @classmethod
     def initiatives_of(cls, actor: Actor) -> Select[UUID]:
         """Select the initiatives in which somebody works now."""
-        return select(cls.initiative_id).where(cls.person_id == actor.id, cls.ended_at.is_(None))
+        own = actor.is_proven_as(cls.person_id)
+        return select(cls.initiative_id).where(own, cls.ended_at.is_(None))
 
     @classmethod
     def visible_to(cls, actor: Actor | None) -> Select[InitiativePerson]:

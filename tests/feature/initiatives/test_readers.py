@@ -72,12 +72,13 @@ def test_strangers_do_not_read_the_unlisted_employer_of_an_expert(browser, make,
     assert ("Expert, Ravn" in page.text) is (firm != "unlisted")
 
 
-def test_a_role_changes_nothing_before_the_address_is_proven(browser, expert):
-    slug = expert.initiative.slug
+def test_a_role_opens_nothing_before_the_address_is_proven(browser, make, item, expert):
+    slug, asked = expert.initiative.slug, make.HelpRequest(item=item)
     expert.person.verified_at = None
     browser.sign_in(expert.person)
     browser.get("initiatives.edit", slug=slug, expect=403)
     browser.get("initiatives.add_person", slug=slug, expect=403)
+    browser.get("initiatives.help_request", id=asked.id, expect=404)
 
 
 def test_somebody_blocked_is_not_named_on_the_public_page(browser, make):
