@@ -94,7 +94,7 @@ class Actor:
         """Those of their organisations that are members in good standing."""
         return tuple(each.organisation_id for each in self.standings if each.member)
 
-    def is_proven_as(self, person_id: QueryableAttribute[UUID]) -> ColumnElement[bool]:
+    def is_proven_as(self, person_id: QueryableAttribute[UUID | None]) -> ColumnElement[bool]:
         """Return what is true where a role names this person, if their address is proven."""
         return person_id == self.id if self.verified else false()
 

@@ -4,7 +4,11 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
+from sqlalchemy import update
 
+from portal.extensions import db
+from portal.models import Person
+from portal.platform.database import transaction
 from tests.architecture.matrix import Row
 from tests.architecture.sample_data import KINDS
 from tests.architecture.sample_portal import SamplePortal
@@ -12,8 +16,20 @@ from tests.architecture.visits import DECIDE_THEMSELVES, ROWS
 from tests.support.guards import Guard, find_guard, refusal, request_as
 
 BY_RULE = {"HEAD", "OPTIONS"}
+SHUT = {401, 403, 404}
 #: What Flask serves by itself, to everybody alike.
 FILES = {"static", "bootstrap.static"}
+#: What stays open to who has to prove their address again: what is their own, and no role's.
+WITHOUT_A_ROLE = {
+    "members.accepted_text", "members.ask_by_domain", "members.end_session",
+    "members.remove_passkey", "members.rename_passkey", "members.withdraw_privacy",
+    "members.withdraw_request", "governance.withdraw_request", "news.end_feed",
+    "events.accept", "events.calendar_entry", "events.correct", "events.delegate",
+    "events.end_calendar", "events.withdraw",
+    # These name no company, and ask for the proof before they do anything.
+    "mentors.accept", "mentors.decline", "mentors.mentor", "mentors.session", "mentors.week",
+    "programmes.accept_reviewing", "programmes.decline_reviewing", "programmes.one_more",
+}  # fmt: skip
 
 
 def test_every_address_has_a_row_and_every_row_an_address(database):
@@ -55,12 +71,28 @@ def test_guards_let_in_whom_the_table_says(
     assert len(answers) > 400
 
 
+def test_no_role_opens_anything_while_the_address_is_not_proven(
+    sample: SamplePortal, guards: Any, no_throttle: None, request: pytest.FixtureRequest
+) -> None:
+    request.addfinalizer(sample.restore)
+    with sample.app.app_context(), transaction():
+        db.session.execute(update(Person).values(verified_at=None))
+    closed = [(row, enter) for row, _guard, enter in guards if row.status("unverified") in SHUT]
+    opened = set()
+    for kind in ("newcomer", "member", "representative", "foreign", "boss"):
+        with request_as(sample.app, sample.visitors[kind].cookie):
+            opened |= {row.endpoint for row, enter in closed if refusal(enter) is None}
+        desk = sample.open("GET", "/desk", kind=kind).text
+        assert "One thing needs you" in desk, kind
+    assert opened - DECIDE_THEMSELVES == WITHOUT_A_ROLE
+
+
 def is_expected(row: Row, kind: str, refused: int | None) -> bool:
     """Tell whether the table says that a guard answers so."""
     told = row.status(kind)
     if refused:
         return refused == told
-    return told not in {401, 403, 404} or row.endpoint in DECIDE_THEMSELVES
+    return told not in SHUT or row.endpoint in DECIDE_THEMSELVES
 
 
 def test_other_methods_are_not_there(sample: SamplePortal) -> None:

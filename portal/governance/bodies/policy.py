@@ -53,7 +53,7 @@ def reads_names(actor: Actor) -> bool:
 
 def ends(actor: Actor, seat: BodySeat) -> bool:
     """Whoever has the seat, and those who give seats in this body."""
-    own = seat.person_id == actor.id and not seat.awaits_successor
+    own = actor.verified and seat.person_id == actor.id and not seat.awaits_successor
     return own or appoints(actor, seat.body)
 
 
@@ -70,7 +70,7 @@ def strikes_out(actor: Actor, seat: BodySeat) -> bool:
 
 def holds(actor: Actor, seat: BodySeat) -> bool:
     """The person whose seat it is."""
-    return seat.person_id == actor.id
+    return actor.verified and seat.person_id == actor.id
 
 
 def answers(actor: Actor, request: SeatRequest) -> bool:

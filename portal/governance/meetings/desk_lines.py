@@ -131,7 +131,7 @@ def follow_ups(*, actor: Actor, now: datetime) -> DeskQuery:
     return (
         query.select_from(FollowUp)
         .join(FollowUp.resolution)
-        .where(FollowUp.owner_id == actor.id, FollowUp.state == FollowUpState.OPEN)
+        .where(actor.is_proven_as(FollowUp.owner_id), FollowUp.state == FollowUpState.OPEN)
         .where(~stepped_out_of(Resolution.item_id, actor=actor))
         .order_by(FollowUp.due_on.nulls_last())
     )
@@ -249,7 +249,7 @@ def minutes_to_approve(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """
     if not actor.seats and policy.office(actor):
         return None
-    seats = select(BodySeat.id).where(BodySeat.person_id == actor.id)
+    seats = select(BodySeat.id).where(actor.is_proven_as(BodySeat.person_id))
     in_person, for_member = (
         exists().where(
             answer.meeting_id == BodyMeeting.id,

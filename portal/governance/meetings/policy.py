@@ -115,7 +115,7 @@ def portal_or_prepares(actor: Actor, thing: OfBody) -> bool:
 def sees_to(actor: Actor, follow_up: FollowUp) -> bool:
     """Whoever is responsible for it, and those who lead the body."""
     lasts = actor.may_own_tasks or follow_up.closed_at is None  # who has left can still finish it
-    owns = actor.id == follow_up.owner_id and lasts
+    owns = actor.verified and actor.id == follow_up.owner_id and lasts
     return owns or prepares(actor, follow_up.resolution)
 
 

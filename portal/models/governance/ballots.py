@@ -106,8 +106,8 @@ class Ballot(Row):
         if not (actor.is_of_member or actor.staff or actor.seats):
             own = BallotEntitlement.organisation_id.in_(actor.organisation_ids)
             voted = select(BallotEntitlement.ballot_id).where(own)
-            stood = select(BallotOption.ballot_id).where(BallotOption.person_id == actor.id)
-            named = select(BallotDeputy.ballot_id).where(BallotDeputy.person_id == actor.id)
+            stood = select(BallotOption.ballot_id).where(actor.is_proven_as(BallotOption.person_id))
+            named = select(BallotDeputy.ballot_id).where(actor.is_proven_as(BallotDeputy.person_id))
             to_cast = cls.state.in_((BallotState.SCHEDULED, BallotState.OPEN)) & cls.id.in_(named)
             begun &= cls.id.in_(voted) | cls.id.in_(stood) | to_cast
         return select(cls).where(or_(begun, cls.body_id.in_(led)))

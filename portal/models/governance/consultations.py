@@ -202,7 +202,7 @@ def is_own(actor: Actor) -> ColumnElement[bool]:
     )
     return or_(
         and_(ConsultationResponse.organisation_id.in_(actor.organisation_ids), is_asked),
-        and_(ConsultationResponse.person_id == actor.id, lasts),
+        and_(actor.is_proven_as(ConsultationResponse.person_id), lasts),
     )
 
 

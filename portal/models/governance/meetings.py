@@ -114,7 +114,8 @@ def select_unapproved(actor: Actor) -> Select[UUID]:
         select(MeetingAttendance.meeting_id)
         .join(MeetingAttendance.seat)
         .join(MeetingAttendance.meeting)
-        .where(BodySeat.person_id == actor.id, MeetingAttendance.presence == Presence.PRESENT)
+        .where(actor.is_proven_as(BodySeat.person_id))
+        .where(MeetingAttendance.presence == Presence.PRESENT)
         .where(BodyMeeting.state.in_((BodyMeetingState.HELD, BodyMeetingState.MINUTED)))
         .correlate(None)
     )
@@ -357,7 +358,9 @@ class Resolution(Row):
             allowed.append(cls.audience == GovernanceAudience.MEMBERS)
         inside: ColumnElement[bool] = true()
         if not actor.works_on(StaffRole.MEMBERSHIP):
-            carried_out = select(FollowUp.resolution_id).where(FollowUp.owner_id == actor.id)
+            carried_out = select(FollowUp.resolution_id).where(
+                actor.is_proven_as(FollowUp.owner_id)
+            )
             in_minutes = select(AgendaItem.id).where(
                 AgendaItem.meeting_id.in_(select_unapproved(actor))
             )

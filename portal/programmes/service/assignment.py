@@ -36,6 +36,7 @@ from portal.programmes.queries.reviews import REMINDERS
 from portal.programmes.rules import assignment as rules
 from portal.programmes.rules.applications import reminder_of
 from portal.programmes.service import reviews
+from portal.programmes.service.applications import CONFIRM_FIRST
 
 NOTHING_TO_GIVE = Sentence(N_("There is nothing to share out: every application has its reviews."))
 OTHERWISE = Sentence(
@@ -142,6 +143,8 @@ def take_one_more(
     reviewer: Reviewer, *, key: UUID | None = None, actor: Actor, now: datetime
 ) -> Review:
     """Give a reviewer who asks for it one application more, where it is needed most."""
+    if not actor.verified:
+        raise Refused(CONFIRM_FIRST)
     stage = reviewer.stage
     lock(stage)
     if key and (existing := db.session.get(Review, key)):

@@ -125,3 +125,5 @@ def test_a_reviewer_who_must_prove_the_address_again_reads_no_application(browse
     review.reviewer.person.verified_at = None
     assert not browser.get("programmes.reviews").select(link)
     browser.get("programmes.review", id=review.id, expect=404)
+    refusal = browser.send("programmes.one_more", id=review.reviewer_id, expect=409)
+    assert "Confirm your e-mail address first" in refusal.text
