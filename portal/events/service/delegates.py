@@ -311,7 +311,8 @@ def correct(
     if delegate.state not in ACTIVE_STATES:
         raise Refused(HAS_ENDED)
     saved = details_of(delegate, with_reference=purchase_reference is not None)
-    if seen_details and seen_details != short_hash(saved):
+    typed = {"name": name, "title": title, "phone": phone, "purchase_reference": purchase_reference}
+    if seen_details not in {"", short_hash(saved)} and not saved.items() <= typed.items():
         raise Clash(saved, version=delegate.version)
     if purchase_reference is not None:
         require_right(delegate, policy.binds, actor=actor, now=now)

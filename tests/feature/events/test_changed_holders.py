@@ -81,3 +81,12 @@ def test_an_erasure_frees_a_place_that_the_account_never_claimed(app, session, m
     place = make.guest(make.ticket(make.Event(), 1), email=kari.email)
     erase(app, session, kari)
     assert (place.name, place.state) == ("Former member", "withdrawn")
+
+
+def test_details_that_are_sent_twice_are_saved(browser, make):
+    place = make.delegate(make.ticket(make.Event(), 9))
+    browser.sign_in(make.staff("events"))
+    opened = data_to_submit(browser.get("events.correct", id=place.id).select_one("main form"))
+    for _time in range(2):
+        browser.send("events.correct", opened | {"title": "Editor"}, id=place.id)
+    assert place.title == "Editor"
