@@ -34,12 +34,12 @@ def runs(actor: Actor, _initiative: Initiative) -> bool:
 
 def works_in(actor: Actor, initiative: Initiative | None) -> bool:
     """Everybody of the initiative, and the programme team."""
-    return office(actor) or role_in(actor, initiative) is not None
+    return office(actor) or role_in(initiative, actor=actor) is not None
 
 
 def leads(actor: Actor, initiative: Initiative | None) -> bool:
     """Those who lead the initiative, and the programme team."""
-    return office(actor) or role_in(actor, initiative) is InitiativeRole.LEAD
+    return office(actor) or role_in(initiative, actor=actor) is InitiativeRole.LEAD
 
 
 def leads_part(actor: Actor, part: PartOfInitiative) -> bool:

@@ -27,7 +27,7 @@ CORRECTED_WITHIN = timedelta(days=30)
 RESERVED = frozenset({"catalogue", "contracts", "new", "partners", "people", "requests"})
 
 
-def role_in(actor: Actor, initiative: Initiative | None) -> InitiativeRole | None:
+def role_in(initiative: Initiative | None, *, actor: Actor) -> InitiativeRole | None:
     """Return somebody's role. It was given by their address, so it counts once that is proven."""
     team = initiative.team if initiative and actor.verified else ()
     return next((each.role for each in team if each.person_id == actor.id), None)
