@@ -105,8 +105,10 @@ def documents(stories: Sequence[tuple[int, UUID]]) -> Iterator[tuple[str, Docume
     endings = {"en": "in English", "nb": "på norsk"}
     for n, id in stories:
         language = language_of(n)
-        tag = f"sector-{n % SECTORS} {endings[language]}"
+        tags = {each: f"sector-{n % SECTORS} {ending}" for each, ending in endings.items()}
+        tag = tags.pop(language)
         yield "article", Document(
             subject_id=id, language=language, title=title(n),
             text=f"{sentence(n, 3)} {body(n)} {tag}", address=f"/news/story-of-{n:06}",
+            translated=tags,
         )  # fmt: skip
