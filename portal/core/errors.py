@@ -9,6 +9,7 @@ T = TypeVar("T")
 
 NO_PERMISSION = Sentence(N_("You do not have permission to do this."))
 
+CHANGED = Sentence(N_("Somebody else has changed this since you opened it."))
 SENT_BEFORE = Sentence(
     N_(
         "This page was sent before with other answers, and those are saved. What stands here now is"
@@ -63,7 +64,7 @@ class Clash(Refused):
     """Somebody else saved first. `theirs` holds, by field, what is kept now."""
 
     def __init__(self, theirs: Mapping[str, object], *, version: int) -> None:
-        super().__init__(Sentence(N_("Somebody else has changed this since you opened it.")))
+        super().__init__(CHANGED)
         self.theirs = theirs
         self.version = version
 

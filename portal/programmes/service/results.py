@@ -3,7 +3,7 @@
 from datetime import datetime
 from uuid import UUID
 
-from portal.core.errors import Mistake, Refused
+from portal.core.errors import CHANGED, Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import Actor, Application, CallStage, ConflictState, Person, StageResult
@@ -18,7 +18,6 @@ from portal.programmes.rules import scores
 from portal.programmes.service.permissions import require
 
 NO_STAGE = Sentence(N_("This application is in no stage."))
-CHANGED = Sentence(N_("Somebody else has changed this since you opened it."))
 UNEXPLAINED = Sentence(N_("Write why, so that the decision can be explained."))
 
 

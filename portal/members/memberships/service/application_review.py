@@ -2,7 +2,7 @@
 
 from datetime import date, datetime, timedelta
 
-from portal.core.errors import Mistake, NotAllowed, Refused
+from portal.core.errors import CHANGED, Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Bilingual, Sentence, quote_reason
 from portal.extensions import db
 from portal.members.memberships import policy
@@ -54,7 +54,6 @@ RENEWS_INSTEAD = Sentence(
     N_("They have asked to renew their membership since. Answer that instead.")
 )
 APPLIED_ANEW = Sentence(N_("They have applied anew meanwhile. Go on with that application."))
-CHANGED = Sentence(N_("Somebody else has changed this since you opened it."))
 PAST = Sentence(N_("Choose a day after today."))
 OTHER_DAY = Sentence(
     N_("You approved this already, with another first day. Correct it on the membership’s page.")

@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 from functools import partial
 from typing import Protocol
 
-from portal.core.errors import Mistake, NotAllowed, Refused
+from portal.core.errors import CHANGED, Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.audit_actions import MemberAction
@@ -33,7 +33,6 @@ NO_NOTICE = Sentence(N_("No notice was given."))
 OTHER_DAY = Sentence(
     N_("The last day has changed since you opened this page. Read it once more, then send.")
 )
-CHANGED = Sentence(N_("Somebody else has changed this since you opened it."))
 
 
 def resign(
