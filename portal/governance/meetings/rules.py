@@ -7,7 +7,7 @@ from typing import Protocol
 from uuid import UUID
 
 from portal.core.wording import N_, Sentence
-from portal.governance.bodies.rules import DAY, first_moment
+from portal.governance.bodies.rules import DAY, first_moment, is_held, takes_room
 from portal.models import (
     AgendaItem,
     AgendaPurpose,
@@ -125,18 +125,47 @@ def votes_needed(votes: int, percent: int) -> int:
     return min(votes, votes * percent // 100 + 1) if votes else 1
 
 
-def vote_by_seat(seats: Sequence[BodySeat]) -> dict[UUID, UUID]:
+class MeetingSeat(Protocol):
+    """A seat at a meeting."""
+
+    @property
+    def seat(self) -> BodySeat:
+        """The seat."""
+
+    @property
+    def presence(self) -> Presence | None:
+        """Whether its holder comes, or came."""
+
+    @property
+    def is_continued(self) -> bool:
+        """Whether it ended, and its holder has a vote by another seat."""
+
+
+def vote_by_seat(places: Sequence[MeetingSeat]) -> dict[UUID, UUID]:
     """Map the seats at a meeting to the seat whose vote each casts.
 
     A deputy casts their member's, and whoever takes over during the day that of the one who goes.
     """
+    seats = [place.seat for place in places]
+    continued = {place.seat for place in places if place.is_continued}
     votes = {seat.id: seat.deputy_of_id or seat.id for seat in seats}
-    members = [seat for seat in seats if seat.votes and seat.deputy_of_id is None]
-    for gone in members:
-        following = (each.id for each in members if each.starts_at == gone.ends_at)
-        if successor := next((id for id in following if votes[id] == id), None):
-            votes |= {id: gone.id for id, vote in votes.items() if vote == successor}
+    members = sorted(filter(takes_room, seats), key=lambda seat: seat.starts_at)
+    ends = {seat: seat.ends_at for seat in members if seat.ends_at and seat not in continued}
+    for new in members:
+        if vacant := [seat for seat in ends if is_vacant_for(new, seat, among=seats)]:
+            gone = max(vacant, key=lambda seat: ends[seat])
+            del ends[gone]
+            votes |= {id: votes[gone.id] for id, vote in votes.items() if vote == new.id}
     return votes
+
+
+def is_vacant_for(new: BodySeat, seat: BodySeat, *, among: Sequence[BodySeat]) -> bool:
+    """Tell whether a seat is handed on as another begins, or has ended and nobody stands in."""
+    if seat is new or seat.ends_at is None or seat.ends_at > new.starts_at:
+        return False
+    deputies = (each for each in among if each.deputy_of_id == seat.id and each.votes)
+    has_deputy = any(is_held(each, at=new.starts_at) for each in deputies)
+    return seat.ends_at == new.starts_at or not has_deputy
 
 
 def count_quorum(
@@ -169,29 +198,16 @@ def count_quorum(
     return Quorum(there=len(there & votes), of=len(votes), needed=votes_needed(len(votes), percent))
 
 
-class MeetingSeat(Protocol):
-    """A seat at a meeting."""
-
-    @property
-    def seat(self) -> BodySeat:
-        """The seat."""
-
-    @property
-    def presence(self) -> Presence | None:
-        """Whether its holder comes, or came."""
-
-
 def quorum_of(
     meeting: BodyMeeting, places: Sequence[MeetingSeat], *, without: Collection[UUID] = ()
 ) -> Quorum:
     """Count the votes at a meeting, perhaps without those who stepped out of an item."""
-    seats = [place.seat for place in places]
     return count_quorum(
-        seats,
+        [place.seat for place in places],
         {place.seat.id: place.presence for place in places if place.presence},
         percent=meeting.quorum_percent,
         without=without,
-        vote_of=vote_by_seat(seats),
+        vote_of=vote_by_seat(places),
     )
 
 

@@ -18,7 +18,7 @@ from sqlalchemy import (
     select,
     true,
 )
-from sqlalchemy.orm import joinedload
+from sqlalchemy.orm import aliased, joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
@@ -54,6 +54,8 @@ from portal.models.members.people import is_notified
 from portal.platform import language
 from portal.platform.paging import Order, PageOfRows, page
 from portal.platform.versions import short_hash
+
+LaterSeat = aliased(BodySeat)
 
 LATEST_FIRST = Order(BodyMeeting.starts_at, BodyMeeting.id, descending=True)
 RANK = {role: place for place, role in enumerate(SeatRole)}
@@ -285,6 +287,8 @@ class SeatAttendance:
 
     seat: BodySeat
     attendance: MeetingAttendance | None
+    #: The seat ended, and its holder got another with a vote by the end of the meeting's day.
+    is_continued: bool = False
 
     @property
     def presence(self) -> Presence | None:
@@ -318,10 +322,25 @@ def counts_at(of: BodyMeeting, *, that_day: bool, now: datetime) -> ColumnElemen
     )
 
 
+def is_continued_at(of: BodyMeeting) -> ColumnElement[bool]:
+    """Return the condition for a seat whose holder goes on in another one with a vote."""
+    midnight = midnight_after(of)
+    following = select(LaterSeat.id).where(
+        LaterSeat.body_id == of.body_id,
+        LaterSeat.person_id == BodySeat.person_id,
+        LaterSeat.votes,
+        LaterSeat.deputy_of_id.is_(None),
+        LaterSeat.starts_at >= BodySeat.ends_at,
+        LaterSeat.starts_at < midnight,
+        or_(LaterSeat.ends_at.is_(None), LaterSeat.ends_at >= midnight),
+    )
+    return following.exists()
+
+
 def places(of: BodyMeeting, *, that_day: bool = False, now: datetime) -> Sequence[SeatAttendance]:
     """Return the seats that count at a meeting, or counted on `that_day`, the chair first."""
     rows = (
-        select(BodySeat, MeetingAttendance)
+        select(BodySeat, MeetingAttendance, is_continued_at(of))
         .outerjoin(
             MeetingAttendance,
             (MeetingAttendance.seat_id == BodySeat.id) & (MeetingAttendance.meeting_id == of.id),
@@ -329,7 +348,7 @@ def places(of: BodyMeeting, *, that_day: bool = False, now: datetime) -> Sequenc
         .where(BodySeat.body_id == of.body_id, counts_at(of, that_day=that_day, now=now))
         .options(joinedload(BodySeat.person), joinedload(BodySeat.organisation))
     )
-    every = [SeatAttendance(seat, attendance) for seat, attendance in db.session.execute(rows)]
+    every = [SeatAttendance(*row) for row in db.session.execute(rows)]
     sat = {place.seat.person_id for place in every if not place.began_later(of)}
     counting = [each for each in every if not (each.began_later(of) and each.seat.person_id in sat)]
     return sorted(counting, key=lambda place: (RANK[place.seat.role], place.seat.person.name_key))

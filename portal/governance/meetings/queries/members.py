@@ -212,8 +212,8 @@ class ItemVotes:
     quorum: Quorum
     seats: Sequence[BodySeat]
     out: Collection[UUID]
-    #: The seats of those who did not come, too.
-    all_seats: Sequence[BodySeat] = ()
+    #: For each seat, the one whose vote it casts.
+    vote_of: Mapping[UUID, UUID]
 
 
 def votes_on(item: AgendaItem, *, now: datetime) -> ItemVotes:
@@ -226,7 +226,7 @@ def votes_on(item: AgendaItem, *, now: datetime) -> ItemVotes:
         quorum=count_quorum(item.meeting, there, without=out),
         seats=() if of_members(item.meeting) else rules.seats_with_vote(there, without=out),
         out=out,
-        all_seats=[each.seat for each in there],
+        vote_of=rules.vote_by_seat(there),
     )
 
 

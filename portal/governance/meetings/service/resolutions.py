@@ -1,6 +1,6 @@
 """Resolutions: written once with a number, replaced by later ones, and carried out."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass
 from datetime import date, datetime
 from uuid import UUID
@@ -19,7 +19,7 @@ from portal.governance.meetings.queries import meetings as meeting_queries
 from portal.governance.meetings.queries import resolutions as queries
 from portal.governance.meetings.queries.members import votes_on
 from portal.governance.meetings.queries.minutes import has_stepped_out
-from portal.governance.meetings.rules import DECISIONS, came_too_late, vote_by_seat
+from portal.governance.meetings.rules import DECISIONS, came_too_late
 from portal.governance.meetings.service.items import require_not_dropped
 from portal.governance.meetings.service.minutes import require_held
 from portal.governance.meetings.workflow import FOLLOW_UP
@@ -133,7 +133,7 @@ def resolve(
     on = language.day_of(item.meeting.starts_at, language.zone())
     require_earlier(replaces, than=on)
     check_follow_up(words, decided_on=on)
-    require_voters(there.seats, votes, among=there.all_seats)
+    require_voters(there.seats, votes, vote_of=there.vote_of)
     resolution = Resolution(id=key, item_id=item.id, decided_on=on)
     write(resolution, item.meeting.body, words, replaces=replaces, actor=actor, now=now)
     for vote in votes:
@@ -151,11 +151,10 @@ def require_earlier(old: Resolution | None, *, than: date) -> None:
 
 
 def require_voters(
-    seats: Sequence[BodySeat], votes: Sequence[NamedVote], *, among: Sequence[BodySeat] = ()
+    seats: Sequence[BodySeat], votes: Sequence[NamedVote], *, vote_of: Mapping[UUID, UUID]
 ) -> None:
     """Refuse the vote of somebody who was not there or had none, and a second one for a seat."""
     voters = {seat.id: seat for seat in seats}
-    vote_of = vote_by_seat(among or seats)
     voted_for: dict[UUID, BodySeat] = {}
     for vote in votes:
         seat = voters.get(vote.seat_id)

@@ -335,6 +335,57 @@ def test_a_seat_that_changes_hands_in_a_meeting_is_one_vote(
     assert present(browser, meeting) == "3 of 3"
 
 
+def test_a_seat_that_is_ended_and_given_anew_in_a_meeting_is_one_vote(
+    browser, make, board, seat, liv, on
+):
+    meeting = meet(make, board, 5)
+    on(march(5, 13))
+    browser.send("governance.end_seat", id=seat.id)
+    on(march(5, 14))
+    browser.fill("governance.appoint", {"email": liv.email}, slug="styret")
+    note_all(browser, meeting)
+    assert present(browser, meeting) == "3 of 3"
+
+
+@pytest.mark.parametrize("size", [3, 4])
+def test_a_deputy_votes_beside_a_newcomer_only_while_the_body_has_room(
+    browser, make, board, seat, liv, on, size
+):
+    board.size = size
+    make.BodySeat(body=board, deputy_of=seat)
+    meeting = meet(make, board, 5)
+    on(march(5, 13))
+    browser.send("governance.end_seat", id=seat.id)
+    on(march(5, 14))
+    browser.fill("governance.appoint", {"email": liv.email}, slug="styret")
+    note_all(browser, meeting)
+    assert present(browser, meeting) == f"{size} of {size}"
+
+
+def test_who_hands_on_and_gets_another_seat_keeps_a_vote(browser, make, board, seat, liv, on):
+    board.size = 4
+    meeting = meet(make, board, 5)
+    on(march(5, 13))
+    browser.fill("governance.hand_on_seat", {"email": liv.email}, id=seat.id)
+    on(march(5, 14))
+    browser.fill("governance.appoint", {"email": seat.person.email}, slug="styret")
+    note_all(browser, meeting)
+    assert present(browser, meeting) == "4 of 4"
+
+
+def test_a_seat_that_changes_hands_twice_in_a_meeting_is_one_vote(
+    browser, session, make, board, seat, liv, on
+):
+    meeting, between = meet(make, board, 5), make.Person()
+    on(march(5, 13))
+    browser.fill("governance.hand_on_seat", {"email": between.email}, id=seat.id)
+    on(march(5, 14))
+    follows = {"email": liv.email, "starts_on": "2027-03-05"}
+    browser.fill("governance.hand_on_seat", follows, id=latest_seat(session, between).id)
+    note_all(browser, meeting)
+    assert present(browser, meeting) == "3 of 3"
+
+
 def test_a_wrong_successor_is_corrected_from_the_same_first_day(
     browser, session, make, board, seat, liv, on
 ):
