@@ -9,6 +9,7 @@ from portal.core import clock
 from portal.models import Affiliation, ConsultationResponse, OutgoingMail
 from tests.factories.members import today
 from tests.feature.governance.test_consultations import work
+from tests.support.browser import filled_in
 
 pytestmark = pytest.mark.both_databases
 
@@ -63,8 +64,14 @@ def test_it_names_no_successor(browser, session, make, firm, exclude):
     browser.sign_in(boss)
     browser.send("members.end_affiliation", slug=firm.slug, id=role.id)
     assert "Name a successor" in browser.get("site.desk").text
+    opened = filled_in(browser.get("governance.hand_on_seat", id=seat.id).select_one("main form"))
+    opened.pop("csrf_token", None)
     exclude(3)
     browser.sign_in(boss)
     assert "Name a successor" not in browser.get("site.desk").text
-    page = browser.fill("governance.hand_on_seat", {"email": new.email}, id=seat.id, expect=409)
-    assert "Your membership has ended." in page.text
+    where = {"id": seat.id, "expect": 409}
+    for page in (
+        browser.get("governance.hand_on_seat", **where),
+        browser.send("governance.hand_on_seat", opened | {"email": new.email}, **where),
+    ):
+        assert "Your membership has ended." in page.text

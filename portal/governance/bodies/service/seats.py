@@ -14,7 +14,7 @@ from portal.extensions import db
 from portal.governance.bodies import mails, policy, rules
 from portal.governance.bodies.audit_actions import BodyAction
 from portal.governance.bodies.queries import seats as queries
-from portal.governance.bodies.queries.electorate import is_former_member, is_member
+from portal.governance.bodies.queries.electorate import is_member
 from portal.governance.bodies.rules import SeatPeriod, is_past
 from portal.governance.bodies.service import requests
 from portal.governance.bodies.service.bodies import AWAITS_COUNT, awaits_count, require_present
@@ -35,6 +35,7 @@ from portal.governance.bodies.service.successions import (
     is_alike,
     predecessors,
     require_one_successor,
+    require_still_member,
     require_vote_kept,
     seat_at,
     stop_waiting,
@@ -83,7 +84,6 @@ BEFORE_THE_SEAT = Sentence(
     N_("This term is over before the seat begins. Enter it as a seat of its own.")
 )
 OWN_DEPUTY = Sentence(N_("Nobody is their own deputy. Choose somebody else."))
-NO_MEMBER_ANY_MORE = Sentence(N_("Your membership has ended. Our office sees to a successor."))
 NOT_YOURS = Sentence(N_("Choose somebody who belongs to your organisation in the portal."))
 
 
@@ -357,8 +357,7 @@ def hand_on(
 
 def require_own_successor(person: Person, seat: BodySeat, *, now: datetime) -> None:
     """Let an organisation name only somebody of its own, and end no seat that is not its own."""
-    if is_former_member(seat.organisation_id, now=now):
-        raise Refused(NO_MEMBER_ANY_MORE)
+    require_still_member(seat, now=now)
     if not belongs(person, seat.organisation_id, now=now):
         raise Mistake("email", NOT_YOURS)
     for other in queries.open_seats(seat.body, now=now):

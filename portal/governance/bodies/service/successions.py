@@ -7,10 +7,11 @@ from uuid import UUID
 from sqlalchemy import exists, select
 from sqlalchemy.orm import aliased
 
-from portal.core.errors import Mistake
+from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.audit_actions import BodyAction
+from portal.governance.bodies.queries.electorate import is_former_member
 from portal.governance.bodies.queries.seats import not_over
 from portal.governance.bodies.rules import DAY, SINGLE, Term, is_full, takes_room
 from portal.models import (
@@ -33,6 +34,7 @@ GOES_TO_ANOTHER = N_(
     "This seat goes on to a term of %(name)s already. End that one first, or choose a last day"
     " before it."
 )
+NO_MEMBER_ANY_MORE = Sentence(N_("Your membership has ended. Our office sees to a successor."))
 VOTED_THAT_DAY = N_("%(name)s had a vote at a meeting on this day. Choose the day after.")
 
 
@@ -97,6 +99,12 @@ def next_term(seat: BodySeat) -> BodySeat | None:
         of_deputy if seat.deputy_of_id else ~of_deputy,
     )
     return db.session.scalar(later.order_by(BodySeat.starts_at).limit(1))
+
+
+def require_still_member(seat: BodySeat, *, now: datetime) -> None:
+    """Refuse that an organisation whose membership is over names a successor."""
+    if is_former_member(seat.organisation_id, now=now):
+        raise Refused(NO_MEMBER_ANY_MORE)
 
 
 def require_one_successor(seat: BodySeat, person: Person, term: Term) -> None:

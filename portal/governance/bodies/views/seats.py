@@ -12,6 +12,7 @@ from portal.governance.bodies.rules import is_past
 from portal.governance.bodies.service import seats as service
 from portal.governance.bodies.service import wrong_terms
 from portal.governance.bodies.service.deputies import continuations
+from portal.governance.bodies.service.successions import require_still_member
 from portal.models import Body, BodySeat
 from portal.platform.language import translate_sentence
 from portal.web.access import allows, current_actor, request_time
@@ -41,6 +42,8 @@ def hand_on_seat(seat: BodySeat, form: NextTermForm) -> ResponseReturnValue:
     sees_body = policy.appoints(actor, seat.body)  # who names a successor of their own may not
     back = url_for(".body", slug=seat.body.slug) if sees_body else url_for("site.desk")
     if not form.accepted:
+        if not sees_body:
+            require_still_member(seat, now=now)
         empty = sees_body and seat.ends_at is not None and seat.ends_at <= now
         return form.page("governance/bodies/hand_on.html", seat=seat, back=back, leaves_empty=empty)
     organisation = form.organisation.found if form.organisation else None
