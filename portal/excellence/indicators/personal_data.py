@@ -1,6 +1,6 @@
 """What the records behind the indicators keep about people."""
 
-from sqlalchemy import ColumnElement, func, or_, select, update
+from sqlalchemy import ColumnElement, func, select, update
 
 from portal.core.wording import N_
 from portal.extensions import db
@@ -24,12 +24,14 @@ def under_name(subject: DataSubject) -> ColumnElement[bool]:
 
 def own_trainings(subject: DataSubject) -> ColumnElement[bool]:
     """Return what finds the training that somebody had."""
-    theirs = or_(OfficePost.person_id == subject.id, under_name(subject))
-    return OfficeTraining.post_id.in_(select(OfficePost.id).where(theirs))
+    return OfficeTraining.post_id.in_(select(OfficePost.id).filter_by(person_id=subject.id))
 
 
 class PostsUnderName(DataCategory):
-    """Posts that have a name alone. Once it goes, they are those of the account without a name."""
+    """Posts that have a name alone. Once it goes, they are those of the account without a name.
+
+    No copy has them: anybody can give their account any name.
+    """
 
     def erase(self, subject: DataSubject) -> None:
         """Take the name away; the team stays as large as it was."""
@@ -54,10 +56,6 @@ HOLDINGS = (
         label=N_("Posts in the office of the cluster that were entered under their name"),
         model=OfficePost,
         belongs_to=under_name,
-        exported=(
-            OfficePost.name, OfficePost.title, OfficePost.percent, OfficePost.from_on,
-            OfficePost.to_on,
-        ),
         on_erasure=Erasure.NAMELESS,
         reason=PROOF,
     ),

@@ -10,6 +10,7 @@ from portal.excellence.indicators.presentation import write_table
 from portal.excellence.indicators.service import readings
 from portal.models import EvidenceDocument, Indicator, OfficePost, OfficeTraining
 from portal.platform.database import transaction
+from portal.platform.personal_data import DataSubject, exported_categories
 from tests.feature.excellence.indicators.conftest import NOW
 from tests.feature.governance.merges import merge_people
 from tests.support.erasure import erase
@@ -261,3 +262,18 @@ def test_a_value_just_below_a_threshold_is_not_rounded_up_to_it(read, desk, make
     course = {"title": "Course", "held_on": "2026-02-01", "days": "2"}
     desk.fill("label.add_training", course, id=team[0].id)
     assert (read("posts_per_50_members")[0], read("training_days")[0]) == (0.99, 0.99)
+
+
+@pytest.mark.parametrize("is_tied", [False, True])
+def test_a_name_alone_brings_no_post_into_a_copy(app, make, session, is_tied):
+    person = make.Person(name="Åse Bokholder")
+    holder = {"person_id": person.id} if is_tied else {"name": person.name}
+    post = OfficePost(title="Treasurer", percent=40, from_on=TODAY, **holder)
+    session.add(post)
+    session.flush()
+    session.add(OfficeTraining(post_id=post.id, title="Ledgers", held_on=TODAY, half_days=2))
+    subject = DataSubject(id=person.id, name=person.name, addresses=(person.email,))
+    session.commit()
+    with app.app_context():
+        copy = str([row for each in exported_categories() for row in each.rows(subject)])
+    assert ("Treasurer" in copy, "Ledgers" in copy) == (is_tied, is_tied)
