@@ -3,6 +3,13 @@
 import re
 
 NINE = re.compile(r"\A([0-9]{3})([0-9]{3})([0-9]{3})\Z")
+#: What people write between the parts of a registration number, or leave out.
+SEPARATORS = " .-"
+
+
+def number_key(number: str) -> str:
+    """Return a registration number as it is compared: 356012-5790 is 3560125790."""
+    return "".join(sign for sign in number if sign not in SEPARATORS)
 
 
 def in_threes(number: str) -> str:

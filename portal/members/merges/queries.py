@@ -17,6 +17,7 @@ from portal.models import (
     OrganisationDomain,
     Person,
 )
+from portal.models.members.registration_numbers import has_number
 from portal.platform.organisations import find_organisation
 from portal.platform.paging import Order, PageOfRows, page
 
@@ -79,6 +80,7 @@ def similar_organisations(organisation: Organisation, *, actor: Actor) -> Sequen
         is_called((organisation.display_name, organisation.legal_name)),
         Organisation.id.in_(same_domain),
         Organisation.number == (organisation.number or ""),
+        has_number(organisation.country, organisation.number or ""),
     )
     rows = Organisation.visible_to(actor).where(like, Organisation.id != organisation.id)
     return db.session.scalars(

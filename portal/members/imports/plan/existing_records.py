@@ -5,6 +5,7 @@ company that the list brings along finds it here. These are copies, since a prev
 nothing of it may be written.
 """
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
@@ -12,10 +13,11 @@ from itertools import islice
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import select
-from sqlalchemy.orm import InstrumentedAttribute, aliased, selectinload
+from sqlalchemy import SQLColumnExpression, select
+from sqlalchemy.orm import aliased, selectinload
 
 from portal.core.alphabet import name_key, organisation_key
+from portal.core.numbers import number_key
 from portal.extensions import db
 from portal.members.imports.reader.fields import INVOICE_FIELDS, ORGANISATION_FACTS
 from portal.members.imports.reader.values import RowValues
@@ -30,7 +32,9 @@ from portal.models import (
     Organisation,
     Person,
     PersonState,
+    ResultRow,
 )
+from portal.models.members.registration_numbers import stored_number_key
 from portal.platform.cluster import today
 from portal.platform.organisations import MERGE_REASON
 
@@ -143,13 +147,14 @@ class Records:
         """Take in an organisation, by its number and by its names."""
         if company.number:
             self.by_number[company.country, company.number] = company
+            self.by_number.setdefault((company.country, number_key(company.number)), company)
         for name in ("display_name", "legal_name"):
             namesakes = self.by_name.setdefault(organisation_key(company.facts[name]), [])
             if company not in namesakes:
                 namesakes.append(company)
 
     def find_by_number(self, country: str, number: str) -> OrganisationRecord | None:
-        """Find an organisation by its number, also where one of the two lost its first noughts."""
+        """Find an organisation by its number, whatever separators or first noughts either has."""
         tries = (self.by_number.get((country, each)) for each in number_spellings(number))
         return next((company for company in tries if company), None)
 
@@ -179,16 +184,22 @@ def load_records(rows: Sequence[RowValues], *, now: datetime) -> Records:
 
 def select_organisations(rows: Sequence[RowValues]) -> Iterator[Organisation]:
     """Find the organisations by their numbers and by their names."""
-    numbers = {each for row in rows for each in number_spellings(row.fields.get("number", ""))}
     names = {organisation_key(name) for row in rows for name in row.names}
     here = select(Organisation).where(Organisation.merged_into_id.is_(None))
-    for column, values in (
-        (Organisation.number, numbers - {""}),
-        (Organisation.name_key, names),
-        (Organisation.legal_key, names),
-    ):
-        for (row,) in in_parts(here, column, values):
-            yield row
+    yield from (row for (row,) in with_numbers_of(rows, here))
+    for column in (Organisation.name_key, Organisation.legal_key):
+        yield from (row for (row,) in in_parts(here, column, names))
+
+
+def with_numbers_of(rows: Sequence[RowValues], organisations: AnySelect) -> Iterator[ResultRow]:
+    """Read those of some organisations that have the number of one of these rows."""
+    numbers: dict[str, set[str]] = defaultdict(set)
+    for row in rows:
+        if number := row.fields.get("number"):
+            numbers[row.fields["country"]].update(number_spellings(number))
+    for country, spellings in numbers.items():
+        in_country = organisations.where(Organisation.country == country)
+        yield from in_parts(in_country, stored_number_key(country), spellings)
 
 
 def read_merged(rows: Sequence[RowValues]) -> dict[tuple[str, str], str]:
@@ -197,9 +208,8 @@ def read_merged(rows: Sequence[RowValues]) -> dict[tuple[str, str], str]:
     statement = select(Organisation.country, Organisation.number, survivor.display_name).join(
         survivor, survivor.id == Organisation.merged_into_id
     )
-    numbers = {row.fields["number"] for row in rows if "number" in row.fields}
-    merged = in_parts(statement, Organisation.number, numbers)
-    return {(country, number): name for country, number, name in merged}
+    merged = with_numbers_of(rows, statement)
+    return {(country, number_key(number)): name for country, number, name in merged}
 
 
 def read_merged_names() -> dict[str, str]:
@@ -289,7 +299,7 @@ def add_memberships(companies: dict[UUID, OrganisationRecord]) -> None:
 
 
 def in_parts(
-    rows: AnySelect, column: InstrumentedAttribute[object], values: Iterable[object]
+    rows: AnySelect, column: SQLColumnExpression[object], values: Iterable[object]
 ) -> Iterator[Any]:
     """Read the rows whose column holds one of some values, so many at once."""
     left = iter(values)
@@ -298,9 +308,10 @@ def in_parts(
 
 
 def number_spellings(number: str) -> list[str]:
-    """Return a number as it stands, and with more or fewer noughts at its beginning."""
-    if not (number.isascii() and number.isdigit()):
-        return [number]
-    bare = number.lstrip("0")
+    """Return a number as it stands, without separators, and with more or fewer first noughts."""
+    key = number_key(number)
+    if not (key.isascii() and key.isdigit()):
+        return [number, key]
+    bare = key.lstrip("0")
     most = min(MISSING_ZEROS, LONGEST_NUMBER - len(bare))
-    return list(dict.fromkeys([number, *("0" * more + bare for more in range(most + 1))]))
+    return list(dict.fromkeys([number, key, *("0" * more + bare for more in range(most + 1))]))

@@ -5,6 +5,7 @@ from datetime import datetime
 from typing import Any
 
 from portal.core.alphabet import name_key, organisation_key
+from portal.core.numbers import number_key
 from portal.core.wording import N_, Sentence
 from portal.members.imports.plan.existing_records import (
     ACTING,
@@ -44,6 +45,10 @@ MERGED_NAME = N_(
 ALIKE = N_(
     "“%(name)s” is here. If it is the same, write its name like that, or say under “Change the"
     " columns” that such names are the same organisation."
+)
+ELSEWHERE = N_(
+    "“%(name)s” is here with another country (%(country)s). If it is the same, leave the country"
+    " out of this row. If not, write a name that tells the two apart."
 )
 NEW_ORGANISATION = N_("New organisation: %(name)s, number %(number)s")
 NEW_WITHOUT_NUMBER = N_("New organisation: %(name)s, without a number")
@@ -163,11 +168,11 @@ def statements(plan: Plan) -> Iterator[tuple[tuple[Any, ...], Any]]:
 def plan_organisation(plan: Plan) -> None:
     """Find the organisation by its number, or else by its name, or make it; see what changes."""
     fields = plan.values.fields
-    number = fields.get("number")
-    if number and (survivor := plan.records.merged.get((fields["country"], number))):
+    country, number = fields["country"], fields.get("number", "")
+    company = plan.records.find_by_number(country, number)
+    if not company and (survivor := plan.records.merged.get((country, number_key(number)))):
         plan.add_error("number", Sentence(MERGED, {"name": survivor}), number)
         return
-    company = plan.records.find_by_number(fields["country"], number) if number else None
     company = company or find_by_name(plan)
     if company:
         plan.company = company
@@ -213,11 +218,22 @@ def find_by_name(plan: Plan) -> OrganisationRecord | None:
             plan.add_error("display_name", Sentence(ALIKE, {"name": similar[0].name}), names[0])
             return None
         matches = similar
+    if matches and plan.values.states_country and not has_number:
+        matches = in_stated_country(plan, matches)
     if len(matches) > 1:
         plan.add_error("display_name", SEVERAL, names[0])
     elif not matches and not has_number:
         refuse_merged_name(plan)
     return matches[0] if matches else None
+
+
+def in_stated_country(plan: Plan, namesakes: list[OrganisationRecord]) -> list[OrganisationRecord]:
+    """Return the namesakes in a row's country. With none there, the row could mean two things."""
+    there = [each for each in namesakes if each.country == plan.values.fields["country"]]
+    if not there:
+        values = {"name": namesakes[0].name, "country": namesakes[0].country}
+        plan.add_error("country", Sentence(ELSEWHERE, values))
+    return there
 
 
 def refuse_merged_name(plan: Plan) -> None:

@@ -127,6 +127,7 @@ class RowValues:
     findings: list[Finding] = field(default_factory=list)
     notes: list[Sentence] = field(default_factory=list)
     is_total: bool = False
+    states_country: bool = False  # else `fields` has the one chosen for the whole list
     registered: Mapping[str, Any] = field(default_factory=dict)
 
     @property
@@ -160,6 +161,7 @@ def read_row(
     typed = {key: text for key, text in typed.items() if text and text.casefold() not in NOTHING}
     values = RowValues(number=number, fields={"country": defaults.get("country", NORWAY)})
     values.fields |= read_cells(typed, ["country"], defaults, of=values)
+    values.states_country = "country" in typed
     settings = {**defaults, "country": values.fields["country"]}
     values.fields |= read_cells(typed, OF_ORGANISATION, settings, of=values)
     settings["names"] = values.names

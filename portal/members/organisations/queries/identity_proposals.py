@@ -9,6 +9,7 @@ from portal.core.errors import present
 from portal.extensions import db
 from portal.members.organisations.queries.organisations import includes_former
 from portal.models import Actor, Organisation, OrganisationProposal, ProposalState
+from portal.models.members.registration_numbers import has_number
 from portal.platform.paging import Order, PageOfRows, page
 
 OLDEST = Order(OrganisationProposal.created_at, OrganisationProposal.id)
@@ -57,11 +58,16 @@ def open_proposal(organisation: Organisation) -> OrganisationProposal | None:
 
 def holder_of_number(row: OrganisationProposal) -> Organisation | None:
     """Return the other organisation that has the number which was asked for, if there is one."""
-    if row.number is None:
+    return other_holder(row.organisation, row.country, row.number)
+
+
+def other_holder(
+    organisation: Organisation, country: str, number: str | None
+) -> Organisation | None:
+    """Return who has a number that would be new to an organisation."""
+    if number is None or (country, number) == (organisation.country, organisation.number):
         return None
     others = select(Organisation).where(
-        Organisation.country == row.country,
-        Organisation.number == row.number,
-        Organisation.id != row.organisation_id,
+        has_number(country, number), Organisation.id != organisation.id
     )
-    return db.session.scalar(others)
+    return db.session.scalar(others.limit(1))

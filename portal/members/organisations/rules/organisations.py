@@ -11,6 +11,8 @@ NORWAY = "NO"
 #: What stands before a town in Norwegian addresses.
 POSTCODE = re.compile(r"\A\d{4}\s+(?=\S)")
 FOREIGN = re.compile(r"[0-9A-Z][0-9A-Z./ -]{2,29}\Z")
+#: What word processors and PDFs have in place of a hyphen.
+DASH = re.compile(r"[\u2010-\u2014\u2212]")
 
 NOT_NORWEGIAN = Sentence(
     N_("This is not a Norwegian organisation number: it has nine digits, and the last one checks"
@@ -27,12 +29,12 @@ EXPIRED = Sentence(
 
 
 def tidy_number(kind: NumberKind, number: str) -> str | None:
-    """Write a number in the one way in which it is kept, so that two spellings are one number."""
+    """Write a number as it is stored: a Norwegian one bare, a foreign one with its separators."""
     if kind is NumberKind.NONE:
         return None
     if kind is NumberKind.NORWEGIAN:
         return re.sub(r"[\s.\u00a0]|^NO|MVA$", "", number.upper())
-    return " ".join(number.upper().split())
+    return DASH.sub("-", " ".join(number.upper().split()))
 
 
 def wrong_number(kind: NumberKind, number: str, country: str) -> Sentence | None:

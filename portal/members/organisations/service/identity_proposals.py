@@ -12,7 +12,7 @@ from portal.extensions import db
 from portal.members.audit_actions import MemberAction
 from portal.members.organisations import policy
 from portal.members.organisations.mails import identity_proposals
-from portal.members.organisations.queries.identity_proposals import open_proposal
+from portal.members.organisations.queries.identity_proposals import open_proposal, other_holder
 from portal.members.organisations.rules import organisations
 from portal.members.organisations.service import company_figures
 from portal.members.organisations.service.affiliations import (
@@ -65,12 +65,7 @@ def check(identity: Identity, organisation: Organisation) -> None:
     kind, number, country = identity.number_kind, identity.number, identity.country
     if wrong := organisations.wrong_number(kind, number or "", country):
         raise Mistake("number", wrong)
-    others = select(Organisation.id).where(
-        Organisation.country == country,
-        Organisation.number == number,
-        Organisation.id != organisation.id,
-    )
-    if number and db.session.scalar(others):
+    if other_holder(organisation, country, number):
         raise Mistake("number", TAKEN)
 
 

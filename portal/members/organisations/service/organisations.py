@@ -29,6 +29,7 @@ from portal.models import (
     SizeClass,
     Tag,
 )
+from portal.models.members.registration_numbers import has_number
 from portal.platform import audit, files, mail, signals
 from portal.platform.audit import About
 from portal.platform.files import Upload
@@ -167,9 +168,9 @@ def organisation_by_number(country: str, number: str) -> Organisation | None:
 
     The number of what became a part of another leads to the other.
     """
-    organisation = db.session.scalar(
-        select(Organisation).where(Organisation.country == country, Organisation.number == number)
-    )
+    holders = select(Organisation).where(has_number(country, number))
+    exact_first = holders.order_by(Organisation.number != number, Organisation.id)
+    organisation = db.session.scalar(exact_first.limit(1))
     if organisation is not None and organisation.merged_into_id is not None:
         return db.session.get(Organisation, organisation.merged_into_id)
     return organisation

@@ -1,0 +1,21 @@
+"""Finding organisations by their number. A foreign one is stored with its separators."""
+
+from sqlalchemy import ColumnElement, SQLColumnExpression, func
+
+from portal.core.numbers import SEPARATORS, number_key
+from portal.models.members.organisations import Organisation
+
+
+def stored_number_key(country: str) -> SQLColumnExpression[str | None]:
+    """Return the `number_key` of the organisations of a country, in SQL."""
+    key: SQLColumnExpression[str | None] = Organisation.number
+    if country == "NO":  # stored bare, so that the index finds them
+        return key
+    for separator in SEPARATORS:
+        key = func.replace(key, separator, "")
+    return key
+
+
+def has_number(country: str, number: str) -> ColumnElement[bool]:
+    """Return what is true of an organisation with this number, however either is written."""
+    return (Organisation.country == country) & (stored_number_key(country) == number_key(number))
