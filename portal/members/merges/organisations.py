@@ -1,7 +1,7 @@
 """Merging two organisations: their history is joined, and nobody gains a role."""
 
 from collections import Counter
-from datetime import date, datetime
+from datetime import datetime
 from enum import StrEnum
 from uuid import UUID
 
@@ -12,10 +12,9 @@ from portal.core import clock
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.members.memberships.service.memberships import end_membership
 from portal.members.merges import cohorts, reference_rules, roles, voices, votes
 from portal.members.merges.mails import organisations_merged
-from portal.members.organisations.rules.memberships import status
+from portal.members.merges.memberships import lasts_until, latest_memberships, unite_memberships
 from portal.members.organisations.service import identity_proposals, successions
 from portal.members.organisations.workflow import INVITATION
 from portal.models import (
@@ -29,7 +28,6 @@ from portal.models import (
     ControlLink,
     DeadlineExtension,
     Delegate,
-    EndReason,
     Event,
     FigureRequest,
     InitiativeContract,
@@ -37,9 +35,7 @@ from portal.models import (
     Invitation,
     InvitationState,
     LinkState,
-    Membership,
     MembershipApplication,
-    MembershipStatus,
     NumberKind,
     Organisation,
     Participation,
@@ -50,7 +46,7 @@ from portal.models import (
 )
 from portal.models.members.applications import OPEN_JOINING
 from portal.models.members.merges import have_own_numbers
-from portal.platform import cluster, mail, signals
+from portal.platform import mail, signals
 from portal.platform.cluster import today
 from portal.platform.organisations import people_to_notify
 
@@ -143,9 +139,7 @@ def absorb(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now
     roles.lapse_requests(survivor, duplicate, actor=actor, now=now)
     revoke_invitations(duplicate, actor=actor, now=now)
     revoke_figure_links(duplicate)
-    if ending := membership_ending(survivor, duplicate, now=now):
-        membership, day = ending
-        end_membership(membership, day, reason=EndReason.MERGED, actor=actor, now=now)
+    unite_memberships(survivor, duplicate, actor=actor, now=now)
     identity_proposals.replace(duplicate, actor=actor, now=now)
     successions.cancel_successions(Succession.organisation_id == duplicate.id, actor=actor, now=now)
     unite_partners(survivor, duplicate)
@@ -181,52 +175,6 @@ def revoke_figure_links(duplicate: Organisation) -> None:
         FigureRequest.organisation_id == duplicate.id, FigureRequest.contact_email != ""
     )
     db.session.execute(passed_on.values(contact_email=""))
-
-
-def latest_memberships(*both: Organisation, day: date) -> list[Membership]:
-    """Return the latest membership that is not over of each organisation that has one."""
-    rows = select(Membership).where(
-        Membership.organisation_id.in_([each.id for each in both]),
-        or_(Membership.ends_on.is_(None), Membership.ends_on > day),
-    )
-    in_order = rows.order_by(Membership.ends_on.asc().nulls_last())
-    latest = {row.organisation_id: row for row in db.session.scalars(in_order)}
-    return [latest[each.id] for each in both if each.id in latest]
-
-
-def second_membership(survivor: Organisation, duplicate: Organisation) -> Membership | None:
-    """Return the membership that ends where both have one.
-
-    That is the duplicate's, unless the survivor's has lapsed or ends sooner.
-    """
-    day = today(now=clock.now())
-    both = latest_memberships(duplicate, survivor, day=day)
-    return min(both, key=lambda row: lasts_until(row, day)) if len(both) > 1 else None
-
-
-def membership_ending(
-    survivor: Organisation, duplicate: Organisation, *, now: datetime
-) -> tuple[Membership, date] | None:
-    """Return the second membership with the day on which a merge ends it.
-
-    That is today, unless the other begins later: then it fills the time until then, if it lasts.
-    """
-    ending, day = second_membership(survivor, duplicate), today(now=now)
-    if ending is None:
-        return None
-    both = latest_memberships(duplicate, survivor, day=day)
-    begins = {row: row.periods[0].from_on if row.periods else day for row in both}
-    other_on = max(begins.values())
-    if other_on <= max(day, begins[ending]) or lasts_until(ending, day) == day:
-        return ending, day
-    return (ending, other_on) if other_on < lasts_until(ending, day) else None
-
-
-def lasts_until(membership: Membership, day: date) -> date:
-    """Return when a membership ends, as it stands on a day: a lapsed or empty one, on that day."""
-    standing = status(membership, membership.periods, today=day, grace=cluster.grace())
-    is_void = standing is MembershipStatus.LAPSED or not membership.periods
-    return day if is_void else membership.ends_on or date.max
 
 
 def unite_partners(survivor: Organisation, duplicate: Organisation) -> None:

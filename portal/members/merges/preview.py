@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
-from datetime import date, datetime
+from datetime import datetime
 from typing import Any, TypeVar
 
 from sqlalchemy import Select, func, select
@@ -12,9 +12,13 @@ from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
 from portal.members.merges import interests, loose_ends
 from portal.members.merges.cohorts import select_ending_waits, select_not_begun
-from portal.members.merges.organisations import (
-    latest_memberships,
+from portal.members.merges.memberships import (
     membership_ending,
+    other_membership,
+    outlasts,
+    periods_to_carry,
+)
+from portal.members.merges.organisations import (
     reopens_aid_history,
     rows_that_stay,
     select_ending_applications,
@@ -31,7 +35,6 @@ from portal.members.merges.votes import select_lapsing_votes
 from portal.models import (
     AffiliationRole,
     Application,
-    Membership,
     MergeRecord,
     Organisation,
     Participation,
@@ -154,16 +157,11 @@ def clashes_of_memberships(
             yield {"what": "membership_ends_later"}
         else:
             yield {"what": "own_membership_ends" if is_own else "membership_ends"}
-        if outlasts_other(membership, duplicate if is_own else survivor, day=day):
+        going_on = other_membership(membership, survivor, duplicate, now=now)
+        if periods_to_carry(membership, going_on, day=day):
+            yield {"what": "renewal_moves"}
+        elif outlasts(membership, going_on, day=day):
             yield {"what": "renewal_stays"}
-
-
-def outlasts_other(ending: Membership, other: Organisation, *, day: date) -> bool:
-    """Tell whether a membership has days to come for which another organisation has no period."""
-    going_on = latest_memberships(other, day=day)
-    covered = max((each.to_on for row in going_on for each in row.periods), default=day)
-    last = max((each.to_on for each in ending.periods), default=day)
-    return min(last, ending.ends_on or last) > max(day, covered)
 
 
 def moving_rows(row: MergeRecord) -> dict[tuple[str, ReferenceRule], int]:
@@ -214,6 +212,8 @@ CLASH_TEXTS: Mapping[str, str] = {
                           " other ends today."),
     "own_membership_ends": N_("The membership of the one that is kept has lapsed or is ending. It"
                               " ends today, and that of the other goes on, with its number."),
+    "renewal_moves": N_("The membership that ends was renewed for longer. The one that goes on"
+                        " takes over that time."),
     "renewal_stays": N_("The membership that ends runs longer than the one that goes on. That time"
                         " does not come along: renew by hand afterwards, or the member lapses."),
     "registrations_join": N_("“%(event)s”: both are registered. It becomes one registration with"

@@ -159,15 +159,6 @@ def test_a_merge_in_the_days_of_grace_keeps_the_proof(browser, make, member, mer
     assert "project: 1 of 1" in browser.get("label.indicator", id=indicator.id).main.text
 
 
-@pytest.mark.parametrize("more", [(), (NEXT_YEAR,)])
-def test_a_merge_says_that_a_renewed_year_does_not_come_along(browser, member, more):
-    kept, lost = member(YEAR).organisation, member(YEAR, *more).organisation
-    answers = {"called": kept.slug, "reason": "The same company.", "took_over": "y"}
-    browser.fill("members.merge_organisation", answers, slug=lost.slug)
-    preview = browser.open("GET", browser.response.location)
-    assert ("renew by hand afterwards" in preview.text) is bool(more)
-
-
 def test_no_renewal_is_warned_of_where_the_notice_ends_with_the_period_that_stays(
     browser, make, member, time_machine
 ):
@@ -179,26 +170,6 @@ def test_no_renewal_is_warned_of_where_the_notice_ends_with_the_period_that_stay
     browser.press("members.membership", "Take the last period back", **where)
     assert row.ends_on == row.periods[-1].to_on
     assert "a run can renew" not in browser.get("members.membership", **where).text
-
-
-def merge_preview(browser, lost, kept):
-    answers = {"called": kept.slug, "reason": "The same company.", "took_over": "y"}
-    browser.fill("members.merge_organisation", answers, slug=lost.slug)
-    return browser.open("GET", browser.response.location).text
-
-
-@pytest.mark.parametrize("more", [(), (NEXT_YEAR,)])
-def test_a_lost_year_is_told_of_where_the_other_begins_later(browser, member, more):
-    kept, lost = member(("2026-12-01", "2027-01-01")), member(YEAR, *more)
-    preview = merge_preview(browser, lost.organisation, kept.organisation)
-    assert ("renew by hand afterwards" in preview) is bool(more)
-
-
-def test_a_lost_year_is_told_of_in_a_second_merge_too(browser, member, merge):
-    kept = member(YEAR).organisation
-    merge(member(YEAR, NEXT_YEAR).organisation, kept)
-    preview = merge_preview(browser, member(YEAR, NEXT_YEAR).organisation, kept)
-    assert "renew by hand afterwards" in preview
 
 
 def test_a_member_asks_for_the_price_that_it_read(
