@@ -9,7 +9,12 @@ from sqlalchemy import or_, select
 from portal.core import clock
 from portal.extensions import db
 from portal.members.audit_actions import MemberAction
-from portal.members.memberships.service.memberships import add_period, end_membership, record
+from portal.members.memberships.service.memberships import (
+    add_period,
+    end_membership,
+    lock_membership,
+    record,
+)
 from portal.members.organisations.rules.memberships import status
 from portal.models import (
     Actor,
@@ -31,6 +36,8 @@ def unite_memberships(
         return
     ending, day = found
     going_on = other_membership(ending, survivor, duplicate, now=now)
+    for membership in sorted((ending, going_on), key=lambda row: row.id):
+        lock_membership(membership, now=now)
     for period in periods_to_carry(ending, going_on, day=day):
         add_period(going_on, period.tier, (period.from_on, period.to_on))
         record(MemberAction.MEMBERSHIP_RENEWED, going_on, tier=period.tier, actor=actor, now=now)
