@@ -71,14 +71,19 @@ def test_a_corrected_reason_leaves_a_thought_in_the_version_that_it_went_into(br
     assert (thought.reason_en, getattr(thought, kind)) == ("It costs too much.", part)
 
 
-@pytest.mark.parametrize("is_own", [True, False])
-def test_only_a_colleagues_later_rewording_stops_publishing(browser, another_browser, make, is_own):
+def answered_thought(make):
     consultation = make.Consultation(opens_on=days(-9).date(), closes_on=days(-2).date())
     thought = make.ConsultationAnswer(
         response=make.ConsultationResponse(consultation=consultation, sent_at=days(-3)),
         question=make.ConsultationQuestion(consultation=consultation),
         outcome=ThoughtOutcome.PARTLY, reason_en="Too dear.",
     )  # fmt: skip
+    return consultation, thought
+
+
+@pytest.mark.parametrize("is_own", [True, False])
+def test_only_a_colleagues_later_rewording_stops_publishing(browser, another_browser, make, is_own):
+    consultation, thought = answered_thought(make)
     browser.sign_in(make.staff("membership"))
     another_browser.sign_in(make.staff("membership"))
     id, publish = consultation.id, "governance.publish_consultation_answers"
@@ -113,12 +118,7 @@ def test_a_copy_does_not_tell_who_left_what_became_of_a_thought(app, browser, se
 
 
 def test_an_older_page_does_not_replace_a_colleagues_reason(browser, make):
-    consultation = make.Consultation(opens_on=days(-9).date(), closes_on=days(-2).date())
-    thought = make.ConsultationAnswer(
-        response=make.ConsultationResponse(consultation=consultation, sent_at=days(-3)),
-        question=make.ConsultationQuestion(consultation=consultation),
-        outcome=ThoughtOutcome.PARTLY, reason_en="Too dear.",
-    )  # fmt: skip
+    consultation, thought = answered_thought(make)
     browser.sign_in(make.staff("membership"))
     edit, which = "governance.answer_thoughts", {"id": consultation.id, "only": thought.id}
     older = data_to_submit(browser.get(edit, **which).select_one("main form"))

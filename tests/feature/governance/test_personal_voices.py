@@ -79,39 +79,38 @@ def test_who_gave_a_thought_in_person_hears_what_became_of_it(app, office, sessi
     office.open("GET", re.search(r"/consultations/\S+", letter.text)[0])
 
 
-def test_the_account_that_is_kept_hears_what_became_of_a_thought(app, session, make):
+@pytest.fixture
+def told_after_merge(app, session, make):
+    """Merge the author of a thought into another account, and return who hears its outcome."""
+
+    def recipients(asked, voice, kept):
+        make.ConsultationAnswer(
+            response=make.ConsultationResponse(consultation=asked, **voice),
+            question=make.ConsultationQuestion(consultation=asked), text="Tea.", outcome="partly",
+        )  # fmt: skip
+        merge_people(app, session, make, kept, voice["author"])
+        asked.state = ConsultationState.ANSWERED
+        session.commit()
+        with app.app_context():
+            notify_contributors(str(asked.id))
+        session.rollback()
+        told = select(OutgoingMail.recipient).where(OutgoingMail.text.contains("Tea."))
+        return session.scalars(told).all()
+
+    return recipients
+
+
+def test_the_account_that_is_kept_hears_what_became_of_a_thought(make, told_after_merge):
     old, kept = make.Person(), make.Person()
     asked = make.Consultation(asks_members=False)
     voice = {"organisation": None, "person": old, "author": old, "sent_at": clock.now()}
-    make.ConsultationAnswer(
-        response=make.ConsultationResponse(consultation=asked, **voice),
-        question=make.ConsultationQuestion(consultation=asked), text="Tea.", outcome="partly",
-    )  # fmt: skip
-    merge_people(app, session, make, kept, old)
-    asked.state = ConsultationState.ANSWERED
-    session.commit()
-    with app.app_context():
-        notify_contributors(str(asked.id))
-    session.rollback()
-    told = select(OutgoingMail.recipient).where(OutgoingMail.text.contains("Tea."))
-    assert session.scalars(told).all() == [kept.email]
+    assert told_after_merge(asked, voice, kept) == [kept.email]
 
 
-def test_who_answered_for_a_member_with_a_merged_account_hears_the_outcome(app, session, make):
+def test_who_answered_for_a_member_with_a_merged_account_hears_the_outcome(make, told_after_merge):
     firm = make.voting_member()
     make.colleague(firm, "representative")
     old, kept = make.colleague(firm, "member"), make.colleague(firm, "member")
     asked = make.Consultation()
     voice = {"organisation": firm, "author": old, "sent_at": clock.now()}
-    make.ConsultationAnswer(
-        response=make.ConsultationResponse(consultation=asked, **voice),
-        question=make.ConsultationQuestion(consultation=asked), text="Tea.", outcome="partly",
-    )  # fmt: skip
-    merge_people(app, session, make, kept, old)
-    asked.state = ConsultationState.ANSWERED
-    session.commit()
-    with app.app_context():
-        notify_contributors(str(asked.id))
-    session.rollback()
-    told = select(OutgoingMail.recipient).where(OutgoingMail.text.contains("Tea."))
-    assert session.scalars(told).all() == [kept.email]
+    assert told_after_merge(asked, voice, kept) == [kept.email]

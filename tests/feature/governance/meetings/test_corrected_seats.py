@@ -335,24 +335,13 @@ def test_a_seat_that_changes_hands_in_a_meeting_is_one_vote(
     assert present(browser, meeting) == "3 of 3"
 
 
-def test_a_seat_that_is_ended_and_given_anew_in_a_meeting_is_one_vote(
-    browser, make, board, seat, liv, on
-):
-    meeting = meet(make, board, 5)
-    on(march(5, 13))
-    browser.send("governance.end_seat", id=seat.id)
-    on(march(5, 14))
-    browser.fill("governance.appoint", {"email": liv.email}, slug="styret")
-    note_all(browser, meeting)
-    assert present(browser, meeting) == "3 of 3"
-
-
-@pytest.mark.parametrize("size", [3, 4])
-def test_a_deputy_votes_beside_a_newcomer_only_while_the_body_has_room(
-    browser, make, board, seat, liv, on, size
+@pytest.mark.parametrize(("size", "has_deputy"), [(3, False), (3, True), (4, True)])
+def test_a_seat_given_anew_in_a_meeting_is_one_vote_unless_its_deputy_stands_in(
+    browser, make, board, seat, liv, on, size, has_deputy
 ):
     board.size = size
-    make.BodySeat(body=board, deputy_of=seat)
+    if has_deputy:
+        make.BodySeat(body=board, deputy_of=seat)
     meeting = meet(make, board, 5)
     on(march(5, 13))
     browser.send("governance.end_seat", id=seat.id)
