@@ -7,7 +7,7 @@ from typing import Protocol
 from uuid import UUID
 
 from portal.core.wording import N_, Sentence
-from portal.governance.bodies.rules import DAY, first_moment, is_held, takes_room
+from portal.governance.bodies.rules import DAY, first_moment, is_held, is_past, takes_room
 from portal.models import (
     AgendaItem,
     AgendaPurpose,
@@ -137,8 +137,8 @@ class MeetingSeat(Protocol):
         """Whether its holder comes, or came."""
 
     @property
-    def is_continued(self) -> bool:
-        """Whether it ended, and its holder has a vote by another seat."""
+    def next_seat_at(self) -> datetime | None:
+        """When its holder got another seat with a vote, if this one ended."""
 
 
 def vote_by_seat(places: Sequence[MeetingSeat]) -> dict[UUID, UUID]:
@@ -147,25 +147,29 @@ def vote_by_seat(places: Sequence[MeetingSeat]) -> dict[UUID, UUID]:
     A deputy casts their member's, and whoever takes over during the day that of the one who goes.
     """
     seats = [place.seat for place in places]
-    continued = {place.seat for place in places if place.is_continued}
+    stay = {place.seat for place in places if place.next_seat_at}
     votes = {seat.id: seat.deputy_of_id or seat.id for seat in seats}
-    members = sorted(filter(takes_room, seats), key=lambda seat: seat.starts_at)
-    ends = {seat: seat.ends_at for seat in members if seat.ends_at and seat not in continued}
-    for new in members:
-        if vacant := [seat for seat in ends if is_vacant_for(new, seat, among=seats)]:
+    needs = {seat: needs_room_at(seat, places) for seat in seats if takes_room(seat)}
+    ends = {seat: seat.ends_at for seat in needs if seat.ends_at and seat not in stay}
+    for new in sorted(needs, key=lambda seat: needs[seat]):
+        if vacant := [seat for seat in ends if is_vacant(seat, at=needs[new], among=seats)]:
             gone = max(vacant, key=lambda seat: ends[seat])
             del ends[gone]
             votes |= {id: votes[gone.id] for id, vote in votes.items() if vote == new.id}
     return votes
 
 
-def is_vacant_for(new: BodySeat, seat: BodySeat, *, among: Sequence[BodySeat]) -> bool:
-    """Tell whether a seat is handed on as another begins, or has ended and nobody stands in."""
-    if seat is new or seat.ends_at is None or seat.ends_at > new.starts_at:
-        return False
+def needs_room_at(new: BodySeat, places: Sequence[MeetingSeat]) -> datetime:
+    """Return when a seat begins, or later, when whoever made way for it gets another."""
+    ended = (each for each in places if is_past(each.seat, now=new.starts_at))
+    return max([new.starts_at, *(each.next_seat_at for each in ended if each.next_seat_at)])
+
+
+def is_vacant(seat: BodySeat, *, at: datetime, among: Sequence[BodySeat]) -> bool:
+    """Tell whether a seat is handed on at a moment, or has ended and nobody stands in."""
     deputies = (each for each in among if each.deputy_of_id == seat.id and each.votes)
-    has_deputy = any(is_held(each, at=new.starts_at) for each in deputies)
-    return seat.ends_at == new.starts_at or not has_deputy
+    has_deputy = any(is_held(each, at=at) for each in deputies)
+    return seat.ends_at == at or (is_past(seat, now=at) and not has_deputy)
 
 
 def count_quorum(

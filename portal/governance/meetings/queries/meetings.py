@@ -287,8 +287,8 @@ class SeatAttendance:
 
     seat: BodySeat
     attendance: MeetingAttendance | None
-    #: The seat ended, and its holder got another with a vote by the end of the meeting's day.
-    is_continued: bool = False
+    #: When its holder got another seat with a vote, if this one ended on the meeting's days.
+    next_seat_at: datetime | None = None
 
     @property
     def presence(self) -> Presence | None:
@@ -322,10 +322,10 @@ def counts_at(of: BodyMeeting, *, that_day: bool, now: datetime) -> ColumnElemen
     )
 
 
-def is_continued_at(of: BodyMeeting) -> ColumnElement[bool]:
-    """Return the condition for a seat whose holder goes on in another one with a vote."""
+def next_seat_start(of: BodyMeeting) -> ScalarSelect[datetime]:
+    """Select when a seat's holder got the other seat with which they end a meeting's last day."""
     midnight = midnight_after(of)
-    following = select(LaterSeat.id).where(
+    following = select(func.min(LaterSeat.starts_at)).where(
         LaterSeat.body_id == of.body_id,
         LaterSeat.person_id == BodySeat.person_id,
         LaterSeat.votes,
@@ -334,13 +334,13 @@ def is_continued_at(of: BodyMeeting) -> ColumnElement[bool]:
         LaterSeat.starts_at < midnight,
         or_(LaterSeat.ends_at.is_(None), LaterSeat.ends_at >= midnight),
     )
-    return following.exists()
+    return following.scalar_subquery()
 
 
 def places(of: BodyMeeting, *, that_day: bool = False, now: datetime) -> Sequence[SeatAttendance]:
     """Return the seats that count at a meeting, or counted on `that_day`, the chair first."""
     rows = (
-        select(BodySeat, MeetingAttendance, is_continued_at(of))
+        select(BodySeat, MeetingAttendance, next_seat_start(of))
         .outerjoin(
             MeetingAttendance,
             (MeetingAttendance.seat_id == BodySeat.id) & (MeetingAttendance.meeting_id == of.id),

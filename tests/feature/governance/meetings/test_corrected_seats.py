@@ -362,6 +362,23 @@ def test_who_hands_on_and_gets_another_seat_keeps_a_vote(browser, make, board, s
     assert present(browser, meeting) == "4 of 4"
 
 
+@pytest.mark.parametrize("hands_on_first", [True, False])
+def test_who_moves_to_a_colleagues_seat_adds_no_vote(
+    browser, make, board, seat, liv, on, hands_on_first
+):
+    board.size = 4
+    leaving, meeting = make.BodySeat(body=board, role="vice_chair"), meet(make, board, 5)
+    on(march(5, 13))
+    if hands_on_first:
+        browser.fill("governance.hand_on_seat", {"email": liv.email}, id=seat.id)
+    on(march(5, 14))
+    browser.fill("governance.hand_on_seat", {"email": seat.person.email}, id=leaving.id)
+    if not hands_on_first:
+        browser.fill("governance.appoint", {"email": liv.email}, slug="styret")
+    note_all(browser, meeting)
+    assert present(browser, meeting) == "4 of 4"
+
+
 def test_a_seat_that_changes_hands_twice_in_a_meeting_is_one_vote(
     browser, session, make, board, seat, liv, on
 ):
