@@ -4,6 +4,7 @@ import re
 from datetime import datetime
 
 from portal.core import slugs
+from portal.core.alphabet import HYPHENS
 from portal.core.wording import N_, Sentence
 from portal.models import Invitation, NumberKind
 
@@ -11,8 +12,6 @@ NORWAY = "NO"
 #: What stands before a town in Norwegian addresses.
 POSTCODE = re.compile(r"\A\d{4}\s+(?=\S)")
 FOREIGN = re.compile(r"[0-9A-Z][0-9A-Z./ -]{2,29}\Z")
-#: What word processors and PDFs have in place of a hyphen.
-DASH = re.compile(r"[\u2010-\u2014\u2212]")
 
 NOT_NORWEGIAN = Sentence(
     N_("This is not a Norwegian organisation number: it has nine digits, and the last one checks"
@@ -34,7 +33,7 @@ def tidy_number(kind: NumberKind, number: str) -> str | None:
         return None
     if kind is NumberKind.NORWEGIAN:
         return re.sub(r"[\s.\u00a0]|^NO|MVA$", "", number.upper())
-    return DASH.sub("-", " ".join(number.upper().split()))
+    return re.sub(f"[{HYPHENS}]", "-", " ".join(number.upper().split()))
 
 
 def wrong_number(kind: NumberKind, number: str, country: str) -> Sentence | None:
