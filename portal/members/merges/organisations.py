@@ -154,6 +154,8 @@ def absorb(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now
     duplicate.merged_into_id, duplicate.listed = survivor.id, False
     if duplicate.number and not survivor.number:
         move_number(survivor, duplicate)
+    elif not have_own_numbers(survivor, duplicate):  # a number left behind would mean a takeover
+        duplicate.number_kind, duplicate.number = NumberKind.NONE, None
     db.session.flush()
     signals.send(signals.ORGANISATION_MERGED, duplicate.id, now=now)
     signals.send(signals.ORGANISATION_RENAMED, survivor.id, now=now)  # for what moved to it

@@ -9,6 +9,7 @@ from uuid import UUID
 from sqlalchemy import CheckConstraint, ForeignKey, Index, Select, false, select, text
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
+from portal.core.numbers import number_key
 from portal.core.vocabulary import Word
 from portal.core.wording import N_
 from portal.models.actor import Actor
@@ -120,5 +121,5 @@ class MergeRecord(Row):
 
 def have_own_numbers(survivor: Organisation, duplicate: Organisation) -> bool:
     """Tell whether the two are registered companies, each with a number of its own."""
-    own = (survivor.country, survivor.number), (duplicate.country, duplicate.number)
+    own = [(each.country, number_key(each.number or "")) for each in (survivor, duplicate)]
     return bool(survivor.number and duplicate.number) and own[0] != own[1]

@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import Affiliation, Organisation
+from portal.models import Affiliation, MergeRecord, Organisation
 from tests.feature.members.conftest import FACTS
 from tests.feature.members.import_steps import checked, csv, written
 from tests.feature.members.test_organisations import begin, send
@@ -82,6 +82,16 @@ def test_a_spelling_that_was_merged_into_the_other_finds_that_one(browser, sessi
     swedish(BARE, slug="twice", merged_into_id=swedish().id)
     rows = (["Norrsken", number, "SE"] for number in (NUMBER, BARE))
     assert checked(browser, session, work, csv(BY_NUMBER, *rows)).tallies == {"same": 2}
+
+
+def test_a_merge_of_two_spellings_is_no_takeover(browser, session, make, swedish):
+    kept, lost = swedish(), swedish(BARE, "Sydljus")
+    answers = {"called": kept.slug, "reason": "Registered twice."}
+    browser.fill("members.merge_organisation", answers, slug=lost.slug)
+    browser.sign_in(make.staff("membership"))
+    browser.send("members.approve_merge", id=session.scalar(select(MergeRecord.id)))
+    assert (kept.number, lost.number) == (NUMBER, None)
+    assert "Norrsken" in browser.open("GET", begin(browser, "foreign", BARE, "SE")).h1.text
 
 
 def test_a_row_joins_no_namesake_in_another_country(browser, session, work, swedish):
