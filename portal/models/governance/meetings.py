@@ -17,6 +17,7 @@ from sqlalchemy import (
     UniqueConstraint,
     and_,
     exists,
+    func,
     or_,
     select,
     true,
@@ -206,13 +207,15 @@ class MeetingAttendance(Row):
 def came_with_vote() -> ColumnElement[bool]:
     """Return what is true of who came with a vote: a deputy only in place of their member."""
     other, member = MeetingAttendance.__table__.alias().c, BodySeat.__table__.alias().c
+    holder = Person.__table__.alias().c  # a merge moves the recusal, and not the seat
     stepped_out = exists().where(
-        Recusal.person_id == member.person_id,
+        Recusal.person_id == func.coalesce(holder.merged_into_id, holder.id),
         Recusal.item_id == AgendaItem.id,
         AgendaItem.meeting_id == other.meeting_id,
     )
     member_voted = exists().where(
         member.id == BodySeat.deputy_of_id,
+        holder.id == member.person_id,
         other.seat_id == member.id,
         other.meeting_id == MeetingAttendance.meeting_id,
         other.presence == Presence.PRESENT,

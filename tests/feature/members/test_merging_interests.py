@@ -142,6 +142,20 @@ def test_the_seat_of_who_stepped_out_does_not_count_for_the_item(app, make, merg
         assert ([seat.id for seat in votes.seats], votes.quorum.there) == ([stays.id], 1)
 
 
+def test_the_deputy_of_who_stepped_out_keeps_the_vote_on_the_minutes(make, merge):
+    meeting = make.BodyMeeting(state="held", starts_at=days(-1))
+    left = make.MeetingAttendance(meeting=meeting).seat
+    seat = make.BodySeat(body=meeting.body, deputy_of_id=left.id)
+    deputy = make.MeetingAttendance(meeting=meeting, seat=seat)
+    assert not deputy.had_vote
+    make.Recusal(item__meeting=meeting, person=left.person)
+    survivor = make.Person()
+    merge(survivor, left.person)
+    assert deputy.had_vote
+    merge(make.Person(), survivor)
+    assert deputy.had_vote
+
+
 def test_what_one_account_stepped_out_of_in_writing_is_not_for_the_other(app, browser, make, merge):
     resolution = make.Resolution(audience="body")
     decided = {"state": "decided", "closes_at": days(-1), "resolution": resolution}
