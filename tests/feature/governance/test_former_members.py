@@ -59,16 +59,19 @@ def test_an_unused_voice_ends_with_the_membership(
 
 def test_it_names_no_successor(browser, session, make, firm, exclude):
     boss, leaver, new = (make.colleague(firm) for _each in range(3))
-    seat = make.BodySeat(body__kind="working_group", person=leaver, organisation=firm)
+    seat = make.BodySeat(
+        body__kind="working_group", body__audience="everybody", person=leaver, organisation=firm
+    )
     role = session.scalars(select(Affiliation).filter_by(person_id=leaver.id)).one()
     browser.sign_in(boss)
     browser.send("members.end_affiliation", slug=firm.slug, id=role.id)
-    assert "Name a successor" in browser.get("site.desk").text
+    pages = browser.address("site.desk"), browser.address("governance.body", slug=seat.body.slug)
+    assert all("Name a successor" in browser.open("GET", page).text for page in pages)
     opened = filled_in(browser.get("governance.hand_on_seat", id=seat.id).select_one("main form"))
     opened.pop("csrf_token", None)
     exclude(3)
     browser.sign_in(boss)
-    assert "Name a successor" not in browser.get("site.desk").text
+    assert not any("Name a successor" in browser.open("GET", page).text for page in pages)
     where = {"id": seat.id, "expect": 409}
     for page in (
         browser.get("governance.hand_on_seat", **where),

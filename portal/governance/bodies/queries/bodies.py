@@ -10,7 +10,7 @@ from sqlalchemy.orm import aliased, joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
-from portal.governance.bodies.queries.electorate import is_member
+from portal.governance.bodies.queries.electorate import is_member, was_member
 from portal.governance.bodies.queries.seats import not_over
 from portal.models import (
     Actor,
@@ -51,6 +51,7 @@ class SeatShown:
     name: str
     organisation: str | None
     deputy_of: str | None
+    of_former_member: bool = False
 
 
 def bodies(*, actor: Actor | None, with_dissolved: bool = False) -> Sequence[Body]:
@@ -76,6 +77,7 @@ def seats_of(body: Body, *, actor: Actor | None, now: datetime) -> Sequence[Seat
     query = (
         BodySeat.visible_to(actor)
         .add_columns(counts, Person.name, Organisation.display_name, Deputised.name)
+        .add_columns(was_member(now=now))
         .join(BodySeat.person)
         .outerjoin(BodySeat.organisation)
         .outerjoin(DeputisedSeat, DeputisedSeat.id == BodySeat.deputy_of_id)
