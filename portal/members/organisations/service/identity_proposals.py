@@ -20,6 +20,7 @@ from portal.members.organisations.service.affiliations import (
     live_affiliation,
     lock,
 )
+from portal.members.organisations.service.organisations import lock_number
 from portal.members.organisations.workflow import PROPOSAL
 from portal.models import (
     Actor,
@@ -170,6 +171,7 @@ def apply(organisation: Organisation, identity: Identity, *, now: datetime) -> N
 
     What a register said of another number goes; it is asked about the new one.
     """
+    lock_number(identity.country, identity.number)
     check(identity, organisation)
     if identity.number != organisation.number:
         organisation.legal_form = ""

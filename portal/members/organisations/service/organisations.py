@@ -9,6 +9,7 @@ from sqlalchemy import select
 from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, NotAllowed, Refused
+from portal.core.numbers import number_key
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts import policy as accounts_policy
@@ -32,6 +33,7 @@ from portal.models import (
 from portal.models.members.registration_numbers import has_number
 from portal.platform import audit, files, mail, signals
 from portal.platform.audit import About
+from portal.platform.database import lock_by_name
 from portal.platform.files import Upload
 from portal.platform.newcomers import BLOCKED
 from portal.platform.versions import bump_version, require_version, short_hash
@@ -144,6 +146,7 @@ def build_organisation(
     )
     if wrong:
         raise Mistake("number", wrong)
+    lock_number(registration.country, number)
     if number and organisation_by_number(registration.country, number):
         raise Mistake("number", HERE_ALREADY)
     row = Organisation(
@@ -161,6 +164,12 @@ def build_organisation(
     db.session.add(row)
     db.session.flush()
     return row
+
+
+def lock_number(country: str, number: str | None) -> None:
+    """Wait for whoever is taking a foreign number: the unique index tells its spellings apart."""
+    if number and country != "NO":
+        lock_by_name(f"number:{country}:{number_key(number)}")
 
 
 def organisation_by_number(country: str, number: str) -> Organisation | None:
