@@ -2,6 +2,8 @@
 
 import re
 
+from portal.core.alphabet import HYPHENS
+
 NINE = re.compile(r"\A([0-9]{3})([0-9]{3})([0-9]{3})\Z")
 #: What people write between the parts of a registration number, or leave out.
 SEPARATORS = " .-"
@@ -9,7 +11,7 @@ SEPARATORS = " .-"
 
 def number_key(number: str) -> str:
     """Return a registration number as it is compared: 356012-5790 is 3560125790."""
-    return "".join(sign for sign in number if sign not in SEPARATORS)
+    return "".join(sign for sign in number if sign not in SEPARATORS + HYPHENS)
 
 
 def in_threes(number: str) -> str:

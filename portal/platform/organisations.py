@@ -15,6 +15,7 @@ from portal.extensions import db
 from portal.models import Actor, Affiliation, AffiliationRole, Organisation, Person, PersonState
 from portal.models.members.addresses import is_reachable
 from portal.models.members.people import is_notified
+from portal.models.members.registration_numbers import has_foreign_number
 from portal.models.members.visibility import Field, PersonVisibility, counted_as, visible_column
 
 #: The reason that a role keeps which ended in a merge.
@@ -50,7 +51,8 @@ def require_unmerged(organisation_id: UUID) -> None:
 def organisations_meant(text: str) -> Sequence[Organisation]:
     """Return the organisations that a number, a name or the address of a page can mean.
 
-    Legal forms tell no names apart. A legal name counts where no confirmed one is listed so.
+    Legal forms tell no names apart. A legal name counts where no confirmed one is listed so,
+    and another spelling of a foreign number where nothing else is found.
     """
     typed, key = "".join(text.split()), organisation_key(text)
     norwegian = ON_INVOICES.fullmatch(typed.replace(".", ""))
@@ -62,7 +64,10 @@ def organisations_meant(text: str) -> Sequence[Organisation]:
     meant = db.session.scalars(unmerged.where(or_(*listed))).all()
     if page or any(each.confirmed_at for each in meant):
         return meant
-    return db.session.scalars(unmerged.where(or_(*listed, Organisation.legal_key == key))).all()
+    meant = db.session.scalars(unmerged.where(or_(*listed, Organisation.legal_key == key))).all()
+    if meant or not any(map(str.isdigit, typed)):
+        return meant
+    return db.session.scalars(unmerged.where(has_foreign_number(typed.upper()))).all()
 
 
 def find_organisation(text: str) -> Organisation | None:

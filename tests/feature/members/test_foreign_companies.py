@@ -4,6 +4,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import Affiliation, MergeRecord, Organisation
+from portal.platform.organisations import find_organisation
 from tests.feature.members.conftest import FACTS
 from tests.feature.members.import_steps import checked, csv, written
 from tests.feature.members.test_organisations import begin, send
@@ -35,6 +36,21 @@ def test_another_spelling_of_a_number_leads_to_asking(browser, swedish):
         assert "Norrsken" in browser.open("GET", address).h1.text
     send(browser, f"/organisations/new/details?kind=foreign&number={BARE}&country=SE", FACTS, 422)
     assert "/new/details" in begin(browser, "foreign", BARE, "DK")
+
+
+@pytest.mark.both_databases
+def test_a_field_for_a_company_takes_any_spelling_and_prefers_the_stored(app, session, swedish):
+    def found(*typed):
+        session.commit()
+        with app.app_context():
+            return [getattr(find_organisation(text), "display_name", None) for text in typed]
+
+    swedish()
+    swedish("HRB 312-345", "Nordlicht")
+    assert found(BARE, "356012 5790", "356.012.5790", "356012–5790") == ["Norrsken"] * 4
+    assert found("hrb312345", "3560125791", "-") == ["Nordlicht", None, None]
+    swedish(BARE, "Sydljus")
+    assert found(NUMBER, BARE, "356.012.5790") == ["Norrsken", "Sydljus", None]
 
 
 def test_no_organisation_gets_another_spelling_of_a_taken_number(browser, swedish):
