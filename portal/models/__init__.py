@@ -167,6 +167,7 @@ from portal.models.initiatives.words import (
 )
 from portal.models.members.addresses import (
     AddressClaim as AddressClaim,
+    RemovedAddress as RemovedAddress,
     Delivery as Delivery,
     EmailAddress as EmailAddress,
     domain_of as domain_of,

@@ -6,6 +6,7 @@ Each room names its tables, once, with the reason why rows go or stay. Nobody el
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import datetime
 from json import dumps
 from uuid import UUID
 
@@ -54,11 +55,15 @@ class Erasure(Word):
 
 @dataclass(frozen=True, kw_only=True)
 class DataSubject:
-    """Somebody whose rows are looked for: by key, by their addresses, by their name."""
+    """Somebody whose rows are looked for: by key, by their addresses, by their name.
+
+    Each of the `removed_addresses` comes with the moment until which it was theirs.
+    """
 
     id: UUID
     name: str
     addresses: tuple[str, ...]
+    removed_addresses: tuple[tuple[str, datetime], ...] = ()
 
     @property
     def has_distinct_name(self) -> bool:
@@ -145,6 +150,16 @@ def by_person(*columns: SQLColumnExpression[object]) -> Condition:
 def by_address(column: SQLColumnExpression[object]) -> Condition:
     """Return what finds the rows that hold an address of somebody."""
     return lambda subject: column.in_(subject.addresses)
+
+
+def by_address_at(
+    column: SQLColumnExpression[object], moment: SQLColumnExpression[datetime]
+) -> Condition:
+    """Return the same, with the rows whose moment is before their address was removed."""
+    return lambda subject: or_(
+        column.in_(subject.addresses),
+        *((column == address) & (moment <= until) for address, until in subject.removed_addresses),
+    )
 
 
 def mentioned_in(*columns: SQLColumnExpression[object]) -> Condition:

@@ -27,7 +27,7 @@ IN_A_COPY = {
     "person_visibility.person_id",
     "participation.signed_by_id",
     "personal_export.person_id", "privacy_request.person_id", "recovery_code.person_id",
-    "recusal.person_id",
+    "recusal.person_id", "removed_address.person_id",
     "registration.registered_by_id", "reviewer.person_id", "reviewer_tie.person_id",
     "seat_request.person_id", "sign_in_link.person_id", "staff_grant.person_id",
     "strategy_action.owner_id",

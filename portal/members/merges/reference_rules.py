@@ -97,6 +97,7 @@ RULES: Mapping[str, ReferenceRule] = {
     "privacy_request.person_id": STAYS,
     "recovery_code.person_id": REMOVED,
     "recusal.person_id": MOVES,
+    "removed_address.person_id": STAYS,
     "reviewer.person_id": STAYS,
     "reviewer_tie.person_id": MOVES,
     "seat_request.person_id": ENDS,

@@ -200,7 +200,8 @@ def delete_letters_and_jobs(whose: DataSubject, *, now: datetime) -> None:
     A letter to somebody else that has not left yet leaves as it is written, and is emptied after.
     """
     quiet = {"synchronize_session": False}
-    to_them = or_(OutgoingMail.person_id == whose.id, OutgoingMail.recipient.in_(whose.addresses))
+    to_them = personal_data.CATEGORIES["letters"].belongs_to(whose)
+    to_them |= OutgoingMail.recipient.in_(whose.addresses)
     ids = [str(id) for id in db.session.scalars(select(OutgoingMail.id).where(to_them))]
     for start in range(0, len(ids), 500):
         keys = [f"{mail.SEND}:{id}" for id in ids[start : start + 500]]

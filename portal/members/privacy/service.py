@@ -129,7 +129,7 @@ def check(row: PrivacyRequest, how: str, *, actor: Actor, now: datetime) -> None
 
 def count_personal_data(person: Person) -> dict[str, int]:
     """Count by category what there is of somebody and of the accounts merged into theirs."""
-    counts = Counter(personal_data.count_rows(requests.data_subject(person)))
+    counts = Counter(personal_data.count_rows(requests.erasure_subject(person)))
     for account in requests.merged_accounts(person.id):
         subject = requests.erasure_subject(account)
         if account.name == person.name:  # texts with this name are counted already

@@ -152,6 +152,15 @@ class AddressClaim(Row):
         return select(cls).where(cls.person_id == actor.id)
 
 
+class RemovedAddress(Row):
+    """A proven address that was somebody's until `created_at`, for an erasure to look for."""
+
+    __tablename__ = "removed_address"
+
+    person_id: Mapped[UUID] = mapped_column(ForeignKey("person.id"), index=True)
+    address: Mapped[str] = mapped_column(BY_LETTER)
+
+
 def is_reachable() -> ColumnElement[bool]:
     """Return what is true of people whose letters are not known to come back."""
     return ~exists().where(

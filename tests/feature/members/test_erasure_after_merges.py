@@ -1,15 +1,14 @@
 """An erasure reaches what stands under the addresses of an account that was merged."""
 
 import pytest
-from sqlalchemy import select
 
 from portal.extensions import db
 from portal.members.privacy.queries.requests import data_subject
 from portal.members.privacy.service import count_personal_data
-from portal.models import Base, DelegateState, Person
+from portal.models import DelegateState, Person
 from portal.platform.personal_data import CATEGORIES
 from tests.feature.governance.merges import merge_people
-from tests.support.erasure import erase
+from tests.support.erasure import erase, tables_holding
 
 pytestmark = pytest.mark.both_databases
 OLD = "kari@earlier.example"
@@ -39,9 +38,7 @@ def kari(app, session, make, duplicate, place):
 
 def test_the_old_address_is_left_in_no_table_and_its_place_is_free(app, session, kari, place):
     erase(app, session, kari)
-    tables = Base.metadata.tables.values()
-    rows = {each.name: [tuple(row) for row in session.execute(select(each))] for each in tables}
-    assert [name for name, stored in rows.items() if OLD in str(stored)] == []
+    assert tables_holding(session, OLD) == set()
     assert (place.name, place.state) == ("Former member", DelegateState.WITHDRAWN)
 
 

@@ -31,6 +31,7 @@ from portal.models import (
     Delivery,
     EmailAddress,
     Person,
+    RemovedAddress,
     TokenPurpose,
     domain_of,
 )
@@ -173,6 +174,7 @@ def remove_address(row: EmailAddress, *, actor: Actor, now: datetime) -> None:
     raise_refusal(addresses_rules.cannot_be_removed(is_primary=row.is_primary))
     person, old = row.person, row.address
     db.session.delete(row)
+    db.session.add(RemovedAddress(person_id=person.id, address=old, created_at=now))
     revoke_mailed_links(person.id, now=now)
     signals.send(signals.ADDRESS_REMOVED, old)
     mail.queue(*addresses_mails.address_removed(person, (person.email, old), old))

@@ -17,6 +17,7 @@ from portal.models import (
     Person,
     PersonVisibility,
     RecoveryCode,
+    RemovedAddress,
     SignInLink,
     Throttle,
     UnsentForm,
@@ -58,6 +59,10 @@ ACCOUNT = (
     deleted_with_account(
         "address_claims", N_("Addresses that were never proven"), AddressClaim,
         AddressClaim.address, AddressClaim.created_at, AddressClaim.expires_at,
+    ),
+    deleted_with_account(
+        "removed_addresses", N_("Addresses that they removed"), RemovedAddress,
+        RemovedAddress.address, RemovedAddress.created_at,
     ),
     deleted_with_account(
         "visibility", N_("Who sees which of their details"), PersonVisibility,

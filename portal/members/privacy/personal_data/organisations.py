@@ -22,7 +22,14 @@ from portal.models import (
     Succession,
 )
 from portal.platform.organisations import BINDING, still_belongs
-from portal.platform.personal_data import DataCategory, Erasure, by_address, by_person, mentioned_in
+from portal.platform.personal_data import (
+    DataCategory,
+    Erasure,
+    by_address,
+    by_address_at,
+    by_person,
+    mentioned_in,
+)
 
 APPLICANT_BINDS = still_belongs(
     MembershipApplication.applicant_id,
@@ -79,7 +86,7 @@ ORGANISATIONS = (
         key="invitations",
         label=N_("Invitations to them"),
         model=Invitation,
-        belongs_to=by_address(Invitation.email),
+        belongs_to=by_address_at(Invitation.email, Invitation.created_at),
         exported=(
             Organisation.display_name.label("organisation"), Invitation.role,
             Invitation.message, Invitation.state, Invitation.created_at,
@@ -189,7 +196,7 @@ ORGANISATIONS = (
         key="enquiries",
         label=N_("Enquiries about membership"),
         model=MembershipEnquiry,
-        belongs_to=by_address(MembershipEnquiry.email),
+        belongs_to=by_address_at(MembershipEnquiry.email, MembershipEnquiry.created_at),
         exported=(
             MembershipEnquiry.organisation_name, MembershipEnquiry.name, MembershipEnquiry.email,
             MembershipEnquiry.phone, MembershipEnquiry.message, MembershipEnquiry.created_at,

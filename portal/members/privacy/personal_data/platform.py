@@ -18,6 +18,7 @@ from portal.platform.personal_data import (
     DataCategory,
     DataSubject,
     Erasure,
+    by_address_at,
     by_person,
     contains_whole,
     mentioned_in,
@@ -32,13 +33,18 @@ def about_them(whose: DataSubject) -> ColumnElement[bool]:
 
 def letters_to(whose: DataSubject) -> ColumnElement[bool]:
     """Return what is true of letters to somebody, and not to who had their address before."""
-    to_address = OutgoingMail.person_id.is_(None) & OutgoingMail.recipient.in_(whose.addresses)
-    return (OutgoingMail.person_id == whose.id) | to_address
+    to_address = by_address_at(OutgoingMail.recipient, OutgoingMail.created_at)(whose)
+    return (OutgoingMail.person_id == whose.id) | (OutgoingMail.person_id.is_(None) & to_address)
 
 
 #: A name shorter than this stands in many a word of ours.
 SHORT = 5
 WORDS = (OutgoingMail.subject, OutgoingMail.text, OutgoingMail.html)
+
+
+def letters_with(identifier: str) -> ColumnElement[bool]:
+    """Return what is true of letters that have a name or an address anywhere."""
+    return or_(*(contains_whole(column, identifier) for column in WORDS))
 
 
 def letters_about(whose: DataSubject) -> ColumnElement[bool]:
@@ -51,12 +57,15 @@ def letters_about(whose: DataSubject) -> ColumnElement[bool]:
     alone = named.icontains(f"\n{name}\n", autoescape=True)
     in_gaps = contains_whole(named, name) if whose.has_distinct_name else alone
     unknown = func.coalesce(named, "") == ""
-    anywhere = or_(false(), *(contains_whole(column, name) for column in WORDS))
     return or_(
         false(),
-        *(contains_whole(column, at) for column in WORDS for at in whose.addresses),
+        *(letters_with(address) for address in whose.addresses),
+        *(
+            letters_with(address) & (OutgoingMail.created_at <= until)
+            for address, until in whose.removed_addresses
+        ),
         in_gaps if name else false(),
-        unknown & anywhere if len(name) >= SHORT else false(),
+        unknown & letters_with(name) if len(name) >= SHORT else false(),
     )
 
 

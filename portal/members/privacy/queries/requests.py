@@ -27,6 +27,7 @@ from portal.models import (
     PrivacyKind,
     PrivacyRequest,
     PrivacyState,
+    RemovedAddress,
     ResultRow,
     RetentionRun,
 )
@@ -46,9 +47,17 @@ def data_subject(person: Person) -> DataSubject:
 
 
 def erasure_subject(person: Person) -> DataSubject:
-    """Return the same with the addresses from before a merge, which open nothing for a copy."""
+    """Return the same with earlier addresses that no account has now. A copy uses none of them."""
+    taken = select(EmailAddress.id).where(EmailAddress.address == RemovedAddress.address)
+    removed = select(RemovedAddress).filter_by(person_id=person.id).where(~taken.exists())
     whose = data_subject(person)
-    return replace(whose, addresses=(*whose.addresses, *former_addresses(person)))
+    return replace(
+        whose,
+        addresses=(*whose.addresses, *former_addresses(person)),
+        removed_addresses=tuple(
+            (row.address, row.created_at) for row in db.session.scalars(removed)
+        ),
+    )
 
 
 def owns_copy(id: UUID, *, actor: Actor | None) -> bool:
