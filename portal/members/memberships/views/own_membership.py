@@ -48,27 +48,26 @@ def redirect_to_membership(membership: Membership) -> ResponseReturnValue:
 @sees(on=organisations.own_organisation)
 def membership(organisation: Organisation) -> ResponseReturnValue:
     """Show an organisation's membership: how it stands, what it brings, what was used of it."""
-    row, status = organisations.membership_status(
-        organisation.id, actor=current_actor(), now=request_time()
-    )
+    row, later = organisations.membership_and_next(organisation.id, actor=current_actor())
     if row is None:
         return render_template("members/memberships/none.html", organisation=organisation)
+    status = organisations.status_today(row, now=request_time())
     return render_template(
         "members/memberships/membership.html",
         organisation=organisation,
         membership=row,
         status=status,
         tier_request=tier_requests_queries.latest_request(row, actor=current_actor()),
-        **following(row),
+        **following(later),
         **dates(row, status=status),
         **kind(row, status=status),
         **permissions(row, organisation),
     )
 
 
-def following(row: Membership) -> dict[str, object]:
+def following(later: Membership | None) -> dict[str, object]:
     """Return the first period of the membership that follows, and which can be taken back."""
-    later, now = organisations.next_membership(row), request_time()
+    now = request_time()
     coming = later.periods if later else ()
     return {
         "next_period": next(iter(coming), None),

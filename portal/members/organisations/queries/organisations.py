@@ -5,7 +5,7 @@ from datetime import date, datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, case, func, select
+from sqlalchemy import ColumnElement, Select, case, exists, func, select
 from sqlalchemy.orm import aliased, contains_eager, joinedload
 
 from portal.core import clock
@@ -37,6 +37,7 @@ from portal.platform import cluster, tokens
 from portal.platform.organisations import MOST_PEOPLE
 
 FormerOrganisation = aliased(Organisation)
+Following = aliased(Membership)
 
 
 def organisation(slug: str, *, actor: Actor) -> Organisation:
@@ -203,16 +204,22 @@ def running_first() -> Sequence[ColumnElement[Any]]:
     return [each.desc() for each in order]
 
 
+def is_followed() -> ColumnElement[bool]:
+    """Return what is true of a membership that ends, and a `Following` one that begins after it."""
+    first, end = MembershipPeriod.from_on, func.coalesce(Following.ends_on, date.max)
+    begins = exists().where(
+        MembershipPeriod.membership_id == Following.id, Membership.ends_on <= first, first < end
+    )
+    is_own = Following.organisation_id == Membership.organisation_id
+    return is_own & begins.correlate_except(MembershipPeriod)
+
+
 def next_membership(membership: Membership) -> Membership | None:
     """Return the membership that follows one that ends, if it is entered already."""
     if membership.ends_on is None:
         return None
-    first, end = MembershipPeriod.from_on, func.coalesce(Membership.ends_on, date.max)
-    rows = select(Membership).where(
-        Membership.organisation_id == membership.organisation_id,
-        Membership.periods.any((membership.ends_on <= first) & (first < end)),
-    )
-    return db.session.scalar(rows.order_by(Membership.number.desc()).limit(1))
+    rows = select(Following).where(Membership.id == membership.id, is_followed())
+    return db.session.scalar(rows.order_by(Following.number.desc()).limit(1))
 
 
 def unended_membership(organisation_id: UUID) -> Membership | None:
@@ -221,16 +228,35 @@ def unended_membership(organisation_id: UUID) -> Membership | None:
     return db.session.scalar(unended)
 
 
-def membership_of(organisation_id: UUID, *, actor: Actor) -> Membership | None:
-    """Return the membership of an organisation that its pages show, with its periods."""
-    rows = (
+def select_shown_membership(organisation_id: UUID, *, actor: Actor) -> Select[Membership]:
+    """Select the membership of an organisation that its pages show, with its periods."""
+    return (
         Membership.visible_to(actor)
         .where(Membership.organisation_id == organisation_id)
         .order_by(*running_first())
         .limit(1)
         .options(joinedload(Membership.periods).joinedload(MembershipPeriod.tier))
     )
-    return db.session.scalars(rows).unique().one_or_none()
+
+
+def membership_of(organisation_id: UUID, *, actor: Actor) -> Membership | None:
+    """Return that membership, if there is any."""
+    shown = select_shown_membership(organisation_id, actor=actor)
+    return db.session.scalars(shown).unique().one_or_none()
+
+
+def membership_and_next(
+    organisation_id: UUID, *, actor: Actor
+) -> tuple[Membership | None, Membership | None]:
+    """Return that membership and the one that follows it, in one statement."""
+    both = (
+        select_shown_membership(organisation_id, actor=actor)
+        .add_columns(Following)
+        .outerjoin(Following, is_followed())
+        .order_by(Following.number.desc())
+        .options(joinedload(Following.periods).joinedload(MembershipPeriod.tier))
+    )
+    return db.session.execute(both).unique().one_or_none() or (None, None)
 
 
 def membership_status(
@@ -238,9 +264,10 @@ def membership_status(
 ) -> tuple[Membership | None, MembershipStatus | None]:
     """Return an organisation's membership, if any, and how it stands today."""
     membership = membership_of(organisation_id, actor=actor)
-    if membership is None:
-        return None, None
+    return membership, status_today(membership, now=now) if membership else None
+
+
+def status_today(membership: Membership, *, now: datetime) -> MembershipStatus:
+    """Return how a membership stands today."""
     day = cluster.today(now=now)
-    return membership, memberships.status(
-        membership, membership.periods, today=day, grace=cluster.grace()
-    )
+    return memberships.status(membership, membership.periods, today=day, grace=cluster.grace())

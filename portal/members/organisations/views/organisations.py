@@ -179,8 +179,8 @@ def membership_facts(
     organisation: Organisation, *, actor: Actor, now: datetime
 ) -> dict[str, object]:
     """Return an organisation's membership, how it stands, and the one that follows it."""
-    row, status = organisations_queries.membership_status(organisation.id, actor=actor, now=now)
-    following = row and organisations_queries.next_membership(row)
+    row, following = organisations_queries.membership_and_next(organisation.id, actor=actor)
+    status = row and organisations_queries.status_today(row, now=now)
     return {"membership": row, "status": status, "following": following}
 
 
