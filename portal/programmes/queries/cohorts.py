@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import Row, and_, case, exists, func, or_, select
+from sqlalchemy import ColumnElement, Row, and_, case, exists, func, or_, select
 from sqlalchemy.orm import joinedload, raiseload
 from sqlalchemy.orm.interfaces import ORMOption
 
@@ -13,6 +13,7 @@ from portal.core.errors import present
 from portal.extensions import db
 from portal.models import (
     Actor,
+    Agreement,
     AidEntry,
     Application,
     ApplicationState,
@@ -41,7 +42,7 @@ from portal.platform.organisations import (
 )
 from portal.platform.paging import Order, PageOfRows, page
 from portal.programmes.audit_actions import CohortAction
-from portal.programmes.queries.offers import latest_agreement, select_offered_companies
+from portal.programmes.queries.offers import select_offered_companies
 from portal.programmes.rules.cohorts import IN_A_PLACE, LEFT, PRESENT, is_for_the_record
 
 
@@ -304,7 +305,7 @@ def companies_asked_for_final_figures(cohort: Cohort) -> Sequence[Participation]
     return db.session.scalars(statement.order_by(Participation.id)).all()
 
 
-def nothing_to_sign(cohort: Cohort) -> Sequence[Participation]:
+def nothing_to_sign(cohort: Cohort, *which: ColumnElement[bool]) -> Sequence[Participation]:
     """Return the companies that came without an offer before the agreement was written.
 
     Where staff entered what a place was worth, nothing is left to sign, nor in a cohort that was
@@ -326,6 +327,7 @@ def nothing_to_sign(cohort: Cohort) -> Sequence[Participation]:
         Participation.agreement_id.is_(None),
         ~signed,
         ~entered,
+        *which,
     )
     return db.session.scalars(statement).all()
 
@@ -335,7 +337,8 @@ def waits_for_agreement(participation: Participation) -> bool:
     if participation.agreement_id or participation.application_id:
         return False
     cohort, is_new = participation.cohort, participation.state is ParticipationState.ONBOARDING
-    return is_new and participation in nothing_to_sign(cohort) and not latest_agreement(cohort.id)
+    unwritten = ~exists().where(Agreement.cohort_id == cohort.id)
+    return is_new and bool(nothing_to_sign(cohort, Participation.id == participation.id, unwritten))
 
 
 def cohorts_attended(organisation_id: UUID) -> Sequence[Cohort]:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import func, select
+from sqlalchemy import Select, func, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from portal.core import clock
@@ -63,8 +63,10 @@ def question(id: UUID, *, actor: Actor) -> Question:
 
 def shown_form(call: Call, *, actor: Actor, now: datetime) -> FormVersion | None:
     """Return the newest questions of a call; once it has closed, those that were asked."""
-    form = newest_form(call, actor=actor, published=True) if call_closed(call, now=now) else None
-    return form or newest_form(call, actor=actor)
+    statement = FormVersion.visible_to(actor).where(FormVersion.call_id == call.id)
+    if call_closed(call, now=now):
+        statement = statement.order_by(FormVersion.state != FormState.PUBLISHED)
+    return newest_of(statement)
 
 
 def newest_form(call: Call, *, actor: Actor | None, published: bool = False) -> FormVersion | None:
@@ -75,6 +77,11 @@ def newest_form(call: Call, *, actor: Actor | None, published: bool = False) -> 
     statement = FormVersion.visible_to(actor).where(FormVersion.call_id == call.id)
     if published:
         statement = statement.where(FormVersion.state == FormState.PUBLISHED)
+    return newest_of(statement)
+
+
+def newest_of(statement: Select[FormVersion]) -> FormVersion | None:
+    """Return the newest of some forms, with its pages and questions."""
     whole = joinedload(FormVersion.sections).joinedload(Section.questions)
     newest = statement.order_by(FormVersion.number.desc()).limit(1)
     return db.session.scalars(newest.options(whole)).unique().one_or_none()
