@@ -7,9 +7,8 @@ from sqlalchemy import Connection
 from portal.extensions import db
 from tests.architecture.matrix import Row
 from tests.architecture.sample_portal import SamplePortal
-from tests.support.statements import Statement, recorded_statements
+from tests.support.statements import MOST, ON_A_DESK, Statement, recorded_statements
 
-MOST, ON_A_DESK = 12, 18
 #: What grows with a portal, and is never read from end to end, nor given an index for one page.
 GROWS = (
     "affiliation|answer|application|application_message|benefit_use|company_accounts"

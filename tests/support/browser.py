@@ -1,4 +1,4 @@
-"""A test client that checks the HTML of every page it opens."""
+"""A test client that checks the HTML and the statements of every page it opens."""
 
 import re
 from collections import defaultdict
@@ -21,6 +21,7 @@ from portal.models import Person
 from portal.platform.auth.sessions import open_session
 from portal.platform.database import transaction
 from tests.support.page_checks import check_page
+from tests.support.statements import BUDGETS, MOST, reads
 
 Expected = int | set[int]
 #: The spaces in a date at which no line breaks; tests write dates with plain spaces.
@@ -41,6 +42,7 @@ class Browser:
         self.app, self.session, self.client = app, session, app.test_client()
         self.language = "en"
         self.response: Any = None
+        self.reads = 0
 
     def sign_in(self, person: Person, *, now: datetime | None = None) -> None:
         id = person.id
@@ -126,7 +128,9 @@ class Browser:
     ) -> BeautifulSoup:
         self._commit()
         headers = {"Accept-Language": self.language} | more.pop("headers", {})
+        reads.set(0)
         self.response = self.client.open(url, method=method, data=data, headers=headers, **more)
+        self.reads = reads.get()
         if self.session:
             self.session.expire_all()  # what the visit changed is read afresh
         expected = expect if isinstance(expect, set) else {expect}
@@ -138,6 +142,7 @@ class Browser:
         is_page = response.mimetype == "text/html"
         if is_page and not 300 <= response.status_code < 400:
             check_page(response.text, self.language)
+            self._check_reads()
         read = UNBROKEN.sub(r"\1 ", response.text) if is_page else response.data
         # Parsed lazily: that takes as long as rendering, and many tests never read the page.
         return LocalProxy(cache(lambda: BeautifulSoup(read, "html.parser")))
@@ -145,6 +150,12 @@ class Browser:
     def read(self) -> HtmlElement:
         """Return the last page parsed with lxml, which is faster for forms."""
         return document_fromstring(self.response.text)
+
+    def _check_reads(self) -> None:
+        request = self.response.request
+        if self.reads > MOST and request.method == "GET" and not self.response.history:
+            endpoint, _values = self.app.url_map.bind_to_environ(request.environ).match()
+            assert self.reads <= BUDGETS.get(endpoint, MOST), f"{endpoint}: {self.reads} statements"
 
     def _commit(self) -> None:
         if self.session:

@@ -2,10 +2,16 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from contextvars import ContextVar
 from typing import Any
 
 from sqlalchemy import Engine, event
 
+MOST, ON_A_DESK = 12, 18
+#: The pages that may read more than `MOST` times; docs/performance.md says why.
+BUDGETS = {"site.desk": ON_A_DESK, "programmes.assess": 17, "programmes.promote": 14}
+#: How often this thread has read. Writes depend on the clock: a session notes when it was seen.
+reads: ContextVar[int] = ContextVar("reads", default=0)
 #: Statements that no budget counts.
 TRANSACTION_CONTROL = ("BEGIN", "COMMIT", "ROLLBACK", "SET", "PRAGMA", "SAVEPOINT", "RELEASE")
 
@@ -31,3 +37,9 @@ def recorded_statements() -> Iterator[list[Statement]]:
         yield statements
     finally:
         event.remove(Engine, "before_cursor_execute", note)
+
+
+@event.listens_for(Engine, "before_cursor_execute")
+def count_read(_connection, _cursor, statement: str, *_rest: object) -> None:
+    if statement.lstrip("( ").startswith(("SELECT", "WITH")):
+        reads.set(reads.get() + 1)

@@ -19,7 +19,7 @@ from portal.governance.bodies.rules import DAY, OF_ASSEMBLY, SeatPeriod, last_da
 from portal.governance.bodies.service.bodies import BodyTerms
 from portal.governance.bodies.service.competition import standing_rules
 from portal.governance.bodies.service.seats import SeatTerms
-from portal.governance.bodies.service.successions import following_seat
+from portal.governance.bodies.service.successions import following_seats
 from portal.models import (
     Body,
     BodyJoining,
@@ -262,7 +262,7 @@ def principal_choices(seats: Sequence[BodySeat]) -> Iterator[SelectChoice]:
     """Offer the seats to stand in for, but for a next term: a deputy goes on to that anyway."""
     terms = Counter(seat.person_id for seat in seats)
     twice = [seat for seat in seats if terms[seat.person_id] > 1]
-    going_on = {(seat.person_id, following_seat(seat)) for seat in twice}
+    going_on = {(seat.person_id, new) for seat, new in following_seats(twice).items()}
     rows = []
     for seat in sorted(seats, key=lambda each: (each.starts_at, each.id)):
         name, first = seat.person.name, language.day_of(seat.starts_at, language.zone())

@@ -1,7 +1,9 @@
 """Which seats a new one follows, and what becomes of them when its holder never begins."""
 
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
 from datetime import datetime
+from itertools import chain
 from uuid import UUID
 
 from sqlalchemy import exists, select
@@ -13,7 +15,7 @@ from portal.extensions import db
 from portal.governance.bodies.audit_actions import BodyAction
 from portal.governance.bodies.queries.electorate import is_former_member
 from portal.governance.bodies.queries.seats import not_over
-from portal.governance.bodies.rules import DAY, SINGLE, Term, is_full, takes_room
+from portal.governance.bodies.rules import DAY, SINGLE, Term, is_full, is_past, takes_room
 from portal.models import (
     AgendaItem,
     AuditEvent,
@@ -38,36 +40,74 @@ NO_MEMBER_ANY_MORE = Sentence(N_("Your membership has ended. Our office sees to 
 VOTED_THAT_DAY = N_("%(name)s had a vote at a meeting on this day. Choose the day after.")
 
 
-def predecessors(seat: BodySeat) -> Sequence[BodySeat]:
-    """Return the seats that were vacated for one; for one that never began, those before it."""
-    query = select(AuditEvent.details).where(
+#: By the id of a seat, those that the audit says were vacated for it.
+Vacated = Mapping[UUID, Sequence[BodySeat]]
+
+
+def read_vacated(seats: Sequence[BodySeat]) -> Vacated:
+    """Read which seats were vacated for these, where the audit tells."""
+    query = select(AuditEvent.subject_id, AuditEvent.details).where(
         AuditEvent.subject_type == BodySeat.__tablename__,
-        AuditEvent.subject_id == seat.id,
+        AuditEvent.subject_id.in_([seat.id for seat in seats]),
         AuditEvent.action.in_((BodyAction.APPOINTED.value, BodyAction.HANDED_ON.value)),
     )
-    details = db.session.scalar(query.limit(1)) or {}
-    if FOLLOWS not in details:
+    noted = {
+        id: [UUID(each) for each in details[FOLLOWS]]
+        for id, details in db.session.execute(query)
+        if details and FOLLOWS in details
+    }
+    earlier = select(BodySeat).where(BodySeat.id.in_({*chain(*noted.values())}))
+    by_id = {seat.id: seat for seat in db.session.scalars(earlier)}
+    return {id: [by_id[each] for each in ids] for id, ids in noted.items()}
+
+
+def predecessors(seat: BodySeat, vacated: Vacated | None = None) -> Sequence[BodySeat]:
+    """Return the seats that were vacated for one; for one that never began, those before it."""
+    vacated = read_vacated([seat]) if vacated is None else vacated
+    if seat.id not in vacated:
         return likely_predecessors(seat)
     found: list[BodySeat] = []
-    for id in details[FOLLOWS]:
-        earlier = db.session.get_one(BodySeat, UUID(id))
+    for earlier in vacated[seat.id]:
         found += predecessors(earlier) if earlier.ends_at == earlier.starts_at else [earlier]
     return found
 
 
-def successor_of(seat: BodySeat) -> BodySeat | None:
-    """Return the seat that follows one which was handed on, unless it was dropped again."""
-    if seat.reason != HANDED_ON:
-        return None
+def later_seats(seats: Sequence[BodySeat]) -> Sequence[BodySeat]:
+    """Return, in order, the seats of a body that begin once any of these has ended."""
+    ends = [seat.ends_at for seat in seats if seat.ends_at]
+    if not ends:
+        return []
     later = select(BodySeat).where(
-        BodySeat.body_id == seat.body_id,
-        BodySeat.starts_at >= seat.ends_at,
+        BodySeat.body_id == seats[0].body_id,
+        BodySeat.starts_at >= min(ends),
         BodySeat.ends_at.is_distinct_from(BodySeat.starts_at),
     )
-    in_order = db.session.scalars(later.order_by(BodySeat.starts_at, BodySeat.id)).all()
-    following = [each for each in in_order if predecessors(each)[:1] == [seat]]
+    return db.session.scalars(later.order_by(BodySeat.starts_at, BodySeat.id)).all()
+
+
+def successors(seats: Sequence[BodySeat]) -> dict[BodySeat, BodySeat]:
+    """Return what follows the seats of a body that were handed on, unless it was dropped again."""
+    handed_on = [seat for seat in seats if seat.reason == HANDED_ON]
+    later = later_seats(handed_on)
+    vacated = read_vacated(later) if later else {}
+    following: defaultdict[BodySeat, list[BodySeat]] = defaultdict(list)
+    for new in later:
+        # Where the audit names nothing, only a seat that is alike can be the one before.
+        may_follow = new.id in vacated or any(is_alike(new, seat) for seat in handed_on)
+        earlier = predecessors(new, vacated) if may_follow else ()
+        if earlier and is_past(earlier[0], now=new.starts_at):
+            following[earlier[0]].append(new)
     # Its holder may go on in another role while somebody else gets the seat itself.
-    return min(following, key=lambda each: not is_alike(each, seat), default=None)
+    return {
+        seat: min(following[seat], key=lambda each: not is_alike(each, seat))
+        for seat in handed_on
+        if following[seat]
+    }
+
+
+def successor_of(seat: BodySeat) -> BodySeat | None:
+    """Return the same for one seat."""
+    return successors([seat]).get(seat)
 
 
 def is_alike(one: BodySeat, other: BodySeat) -> bool:
@@ -81,24 +121,23 @@ def seat_at(id: UUID | None, moment: datetime) -> UUID | None:
     return seat_at(following.id, moment) if following and following.starts_at <= moment else id
 
 
+def following_seats(seats: Sequence[BodySeat]) -> dict[BodySeat, BodySeat | None]:
+    """Return for seats of a body the one to which each was handed on, else its next term."""
+    handed_to = successors(seats)
+    later = later_seats([seat for seat in seats if seat not in handed_to])
+    return {seat: handed_to.get(seat) or next_term(seat, later) for seat in seats}
+
+
 def following_seat(seat: BodySeat) -> BodySeat | None:
-    """Return the seat to which one was handed on, else its holder's next term."""
-    return successor_of(seat) or next_term(seat)
+    """Return the same for one seat."""
+    return following_seats([seat])[seat]
 
 
-def next_term(seat: BodySeat) -> BodySeat | None:
-    """Return the next seat of the same person in a body: a member's as one, a deputy's as one."""
-    if seat.ends_at is None:
-        return None
-    of_deputy = BodySeat.deputy_of_id.is_not(None)
-    later = select(BodySeat).where(
-        BodySeat.body_id == seat.body_id,
-        BodySeat.person_id == seat.person_id,
-        BodySeat.starts_at >= seat.ends_at,
-        BodySeat.ends_at.is_distinct_from(BodySeat.starts_at),
-        of_deputy if seat.deputy_of_id else ~of_deputy,
-    )
-    return db.session.scalar(later.order_by(BodySeat.starts_at).limit(1))
+def next_term(seat: BodySeat, later: Sequence[BodySeat]) -> BodySeat | None:
+    """Return the next seat of the same person: a member's as one, a deputy's as one."""
+    own = (each for each in later if each.person_id == seat.person_id)
+    alike = (each for each in own if bool(each.deputy_of_id) == bool(seat.deputy_of_id))
+    return next((each for each in alike if is_past(seat, now=each.starts_at)), None)
 
 
 def require_still_member(seat: BodySeat, *, now: datetime) -> None:

@@ -180,3 +180,19 @@ def test_a_winner_without_a_seat_stays_on_the_desk_after_a_merge_of_accounts(
     browser.send("governance.end_seat", id=sits.id)
     browser.fill("governance.appoint", {"email": kept.email}, slug="board")
     assert "has no seat yet" not in browser.get("site.desk").text
+
+
+def test_appointing_costs_the_same_however_many_were_elected_again(browser, make, elect):
+    def statements(size):
+        body = make.Body(term_months=24)
+        members = [make.BodySeat(body=body, ends_at=days(30)) for _each in range(size)]
+        for seat in members:
+            make.BodySeat(body=body, deputy_of=seat, ends_at=days(400))
+        elect(body, *(seat.person for seat in members))
+        browser.sign_in(make.staff("membership"))
+        page = browser.get("governance.appoint", slug=body.slug)
+        offered = {option["value"] for option in page.select("#deputy_of_id option")}
+        assert offered == {"", *(str(seat.id) for seat in members)}
+        return browser.reads
+
+    assert statements(12) == statements(2)
