@@ -39,7 +39,8 @@ class ResultForm(Form):
         option_widget=CheckboxInput(),
     )
     note = Prose(_("What else does the report say?"), [TEXT])
-    scores: Sequence[AssessmentScore] = ()
+    #: By indicator, the name of its field. Rows would be read again, one by one, when it is saved.
+    point_fields: Mapping[UUID, str]
 
     @classmethod
     def about(cls, assessment: Assessment) -> Self:
@@ -48,23 +49,25 @@ class ResultForm(Form):
         fields = {point_field(score): points_of(score, most) for score in scores}
         before = result_values(assessment, scores)
         form: Self = type(cls.__name__, (cls,), fields)(data=before)
-        form.scores = scores
+        form.point_fields = {score.indicator_id: point_field(score) for score in scores}
         if assessment.points is None and not form.is_submitted():
-            form.tick_missed(packs.frozen_values(assessment))
+            form.tick_missed(scores, packs.frozen_values(assessment))
         form.missed.choices = [SelectChoice(score.indicator_id, title(score)) for score in scores]
         return form
 
-    def tick_missed(self, values: Mapping[UUID, int | None]) -> None:
+    def tick_missed(
+        self, scores: Sequence[AssessmentScore], values: Mapping[UUID, int | None]
+    ) -> None:
         """Begin with the official minimums that the frozen evidence misses."""
         self.missed.data = [
             score.indicator_id
-            for score in self.scores
+            for score in scores
             if misses_minimum(score.indicator, values.get(score.indicator_id))
         ]
 
     def points(self) -> Mapping[UUID, int]:
         """Return the points by indicator."""
-        return {score.indicator_id: self[point_field(score)].data for score in self.scores}
+        return {id: self[name].data for id, name in self.point_fields.items()}
 
 
 class EditResultForm(Edited, ResultForm):

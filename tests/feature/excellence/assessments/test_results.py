@@ -15,6 +15,7 @@ from portal.models import (
     PersonState,
 )
 from tests.factories.base import days
+from tests.support.statements import MOST
 
 
 @pytest.fixture
@@ -57,6 +58,11 @@ def test_100_of_124_pass_unless_a_minimum_is_missed(
         assert "Get ready to renew the label" not in browser.get("site.desk").text
     late = report(1) | {"edited_version": "1"}
     browser.fill("assessments.result", late, id=visited.id, expect=409)
+
+
+def test_saving_a_result_reads_no_indicator_by_itself(browser, office, visited):
+    browser.fill("assessments.result", report(100), id=visited.id)
+    assert browser.reads <= MOST
 
 
 def test_a_forgotten_minimum_that_a_colleague_ticked_is_shown(browser, office, indicators, visited):
