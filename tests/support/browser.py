@@ -128,7 +128,7 @@ class Browser:
     ) -> BeautifulSoup:
         self._commit()
         headers = {"Accept-Language": self.language} | more.pop("headers", {})
-        reads.set(0)
+        reads.set(0)  # a static file begins no request
         self.response = self.client.open(url, method=method, data=data, headers=headers, **more)
         self.reads = reads.get()
         if self.session:
@@ -142,7 +142,7 @@ class Browser:
         is_page = response.mimetype == "text/html"
         if is_page and not 300 <= response.status_code < 400:
             check_page(response.text, self.language)
-            self._check_reads()
+        self._check_reads()
         read = UNBROKEN.sub(r"\1 ", response.text) if is_page else response.data
         # Parsed lazily: that takes as long as rendering, and many tests never read the page.
         return LocalProxy(cache(lambda: BeautifulSoup(read, "html.parser")))
@@ -153,7 +153,7 @@ class Browser:
 
     def _check_reads(self) -> None:
         request = self.response.request
-        if self.reads > MOST and request.method == "GET" and not self.response.history:
+        if self.reads > MOST and request.method == "GET":
             endpoint, _values = self.app.url_map.bind_to_environ(request.environ).match()
             assert self.reads <= BUDGETS.get(endpoint, MOST), f"{endpoint}: {self.reads} statements"
 

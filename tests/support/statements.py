@@ -5,12 +5,13 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import Any
 
+from flask import request_started
 from sqlalchemy import Engine, event
 
 MOST, ON_A_DESK = 12, 18
 #: The pages that may read more than `MOST` times; docs/performance.md says why.
 BUDGETS = {"site.desk": ON_A_DESK, "programmes.assess": 17, "programmes.promote": 14}
-#: How often this thread has read. Writes depend on the clock: a session notes when it was seen.
+#: How often the last request read. Writes depend on the clock: a session notes when it was seen.
 reads: ContextVar[int] = ContextVar("reads", default=0)
 #: Statements that no budget counts.
 TRANSACTION_CONTROL = ("BEGIN", "COMMIT", "ROLLBACK", "SET", "PRAGMA", "SAVEPOINT", "RELEASE")
@@ -37,6 +38,11 @@ def recorded_statements() -> Iterator[list[Statement]]:
         yield statements
     finally:
         event.remove(Engine, "before_cursor_execute", note)
+
+
+@request_started.connect
+def count_anew(_app, **_more: object) -> None:
+    reads.set(0)
 
 
 @event.listens_for(Engine, "before_cursor_execute")
