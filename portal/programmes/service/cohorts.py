@@ -1,6 +1,7 @@
 """Companies in their cohorts: joining from elsewhere, who is responsible, going on, leaving."""
 
 from collections.abc import Iterable, Sequence
+from contextlib import nullcontext
 from datetime import date, datetime
 from uuid import UUID
 
@@ -220,8 +221,10 @@ def move(
     `reason` is why it ended, where somebody said so.
     """
     lock(participation)
-    # The constraints hold only after all changes.
-    with calendars_follow(participation.cohort, now=now), db.session.no_autoflush:
+    stays = name in {"begin", "not_begun", "pause", "resume"}
+    # Following reads all people of the cohort: too much for each of 200 companies that begin.
+    calendars = nullcontext() if stays else calendars_follow(participation.cohort, now=now)
+    with calendars, db.session.no_autoflush:  # constraints hold only after all changes
         step = PARTICIPATION.make(name, participation, actor=actor, now=now)
         if name == "begin":
             require_start(participation)

@@ -372,3 +372,17 @@ def test_the_last_day_ends_at_the_clusters_midnight(browser, make, cohort, place
         times = {"starts_at": days(5), moment: datetime(2025, 6, 10, hour, 30, tzinfo=UTC)}
         row = make.CohortSession(cohort=cohort, **times)
         browser.get("programmes.cohort_session", id=row.id, expect=status)
+
+
+def test_a_session_to_come_makes_it_no_dearer_to_let_companies_begin(browser, make, team):
+    def statements(sessions):
+        cohort = make.Cohort(state=CohortState.RUNNING, manager=team)
+        places = [make.Participation(cohort=cohort) for _each in range(3)]
+        for _each in range(sessions):
+            make.CohortSession(cohort=cohort, starts_at=days(9))
+        browser.send("programmes.begin_companies", id=cohort.id)
+        assert {place.state for place in places} == {ParticipationState.ACTIVE}
+        return browser.reads
+
+    browser.sign_in(team)
+    assert statements(1) == statements(0)
