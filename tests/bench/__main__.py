@@ -10,8 +10,8 @@ in the ledger, `governance` 20 years of boards with as many members, `initiative
 with up to 20 years of requests for help, and `label` as many members with 20 years of indicators.
 It ends with 1 when a page is over its bar. `make bench ARGS=burst` lets many register at once
 instead, `make bench ARGS=renewals` renews many members, `make bench ARGS=refresh` asks the open
-registers about them, `make bench ARGS=memory` opens every kind of page: see tests/bench/burst.py,
-renewals.py, refresh.py and memory.py.
+registers about them, `make bench ARGS=memory` opens every kind of page, `make bench ARGS=bulk`
+sends forms that change many rows: see the modules of these names in tests/bench.
 """
 
 import argparse
@@ -25,6 +25,7 @@ from portal.cli.catalogues import compile_all
 from tests.bench import (
     aid,
     assessment,
+    bulk,
     burst,
     cohort,
     governance,
@@ -173,6 +174,7 @@ def relative_cpu(cost: Cost) -> float:
 
 if __name__ == "__main__":
     others = {
+        "bulk": bulk.main,
         "burst": burst.main,
         "refresh": refresh.main,
         "renewals": renewals.main,
