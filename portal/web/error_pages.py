@@ -57,6 +57,10 @@ UNFIT = Sentence(
        " nobody types. Nothing was changed. Go back and look at it again.")
 )  # fmt: skip
 BUSY = Sentence(N_("The portal is busy. Nothing was changed. Try again in a moment."))
+BUSY_SAVING = Sentence(
+    N_("The portal is busy, and this was not saved. If you pressed the button twice, the first may"
+       " still go through: look in a moment, before you send it again.")
+)  # fmt: skip
 KEPT = Sentence(
     N_("You are not signed in any more. What you wrote is kept for a day: sign in, and you see it"
        " again. Nobody else does.")
@@ -200,7 +204,8 @@ def explain_outage(error: Exception) -> ResponseReturnValue:
     log.warning("the database is not available", extra=outages.explain(error))
     if outages.is_unsure(error) and request.method not in SAFE:
         return explain(UNSURE, 503)
-    return explain(AWAY if outages.is_outage(error) else BUSY, 503)
+    busy = BUSY if request.method in SAFE else BUSY_SAVING
+    return explain(AWAY if outages.is_outage(error) else busy, 503)
 
 
 def explain_status(error: HTTPException) -> ResponseReturnValue:

@@ -14,7 +14,7 @@ from portal import create_app
 from portal.core import clock
 from portal.extensions import db
 from portal.models import Job
-from portal.platform import database, jobs
+from portal.platform import database, jobs, sqlite
 from portal.platform.database import transaction
 from tests.support.databases import settings
 
@@ -46,6 +46,22 @@ def fill_disk(app, dialect) -> Iterator[Callable[..., None]]:
     yield fill
     event.remove(engine, "checkout", limit)
     engine.dispose()  # its connections keep their limit
+
+
+def test_who_waited_in_vain_reads_that_their_first_click_may_go_through(
+    app, browser, make, dialect, monkeypatch
+):
+    if dialect != "sqlite":
+        pytest.skip("SQLite alone has one lock for all who write")
+    monkeypatch.setattr(sqlite, "PATIENCE", 0.05)
+    browser.sign_in(make.staff("editor"))
+    with app.app_context():
+        engine = db.engine
+    with engine.connect().execution_options(writing=True) as first_click, first_click.begin():
+        refused = browser.fill("site.edit_page", LONG, key="about", expect=503)
+    engine.dispose()  # its connections keep their short patience
+    assert "this was not saved. If you pressed the button twice, the first may" in refused.text
+    assert "We are. We are." in refused.text
 
 
 def test_with_a_full_disk_people_read_on_and_are_told(browser, make, fill_disk):
