@@ -31,7 +31,7 @@ from tests.support.browser import Browser
 from tests.support.databases import Database, refresh_statistics, temporary_database
 
 TIMES = 10
-#: How many times as long the larger may take; two runs of one form can differ by half.
+#: How many times as long the larger may take; one form can take almost twice its usual time.
 GROWTH = 2 * TIMES
 REASON = {"reason": "The plans have changed."}
 

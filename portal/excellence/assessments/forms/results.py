@@ -39,7 +39,7 @@ class ResultForm(Form):
         option_widget=CheckboxInput(),
     )
     note = Prose(_("What else does the report say?"), [TEXT])
-    #: By indicator, the name of its field. Rows would be read again, one by one, when it is saved.
+    #: Field names by indicator. No rows are kept: saving would read each of them again.
     point_fields: Mapping[UUID, str]
 
     @classmethod
