@@ -26,6 +26,7 @@ from portal.governance.desk_query import DeskLineKind, DeskQuery, DeskRow, colum
 from portal.governance.meetings import policy
 from portal.governance.meetings.queries.approval import IS_DISPUTED
 from portal.governance.meetings.queries.calendars import is_called
+from portal.governance.meetings.queries.written_procedures import votes_in_writing
 from portal.governance.meetings.rules import SILENCE
 from portal.models import (
     Actor,
@@ -284,12 +285,7 @@ def proposals_to_answer(*, actor: Actor, now: datetime) -> DeskQuery | None:
     if not any(seat.votes for seat in actor.seats):
         return None
     own = select(BodySeat.id).where(BodySeat.person_id == actor.id)
-    votes = select(BodySeat.body_id).where(
-        BodySeat.person_id == actor.id,
-        BodySeat.votes,
-        BodySeat.deputy_of_id.is_(None),
-        *seat_counts(now=now),
-    )
+    votes = own.with_only_columns(BodySeat.body_id).where(*votes_in_writing(now=now))
     answered = exists().where(
         WrittenAnswer.procedure_id == WrittenProcedure.id, WrittenAnswer.seat_id.in_(own)
     )

@@ -265,10 +265,9 @@ class WrittenResult:
 def count_answers(
     seats: Sequence[BodySeat], answers: Mapping[UUID, WrittenChoice], *, percent: int
 ) -> WrittenResult:
-    """Count the answers, by person, of those who have a vote. Who stepped out does not count."""
-    votes = [seat.person_id for seat in seats if seat.votes and seat.deputy_of_id is None]
-    choices = [answers.get(vote) for vote in votes]
-    of = len(votes) - choices.count(WrittenChoice.STEPPED_OUT)
+    """Count the answers, by person, of the seats with a vote. Who stepped out does not count."""
+    choices = [answers.get(seat.person_id) for seat in seats]
+    of = len(seats) - choices.count(WrittenChoice.STEPPED_OUT)
     there = len([each for each in choices if each not in {None, WrittenChoice.STEPPED_OUT}])
     return WrittenResult(
         quorum=Quorum(there=there, of=of, needed=votes_needed(of, percent)),

@@ -4,8 +4,8 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import Select, select
-from sqlalchemy.orm import joinedload
+from sqlalchemy import ColumnElement, Select, exists, select
+from sqlalchemy.orm import aliased, joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
@@ -31,6 +31,8 @@ from portal.platform.auth.roles import select_staff_ids
 MOST, ALL = 10, 2_000
 #: The same proposal within this time counts as a duplicate submission.
 SENT_AGAIN = timedelta(hours=1)
+COUNTED = (WrittenState.DECIDED, WrittenState.NO_QUORUM)
+Principal, OtherDeputy = aliased(BodySeat), aliased(BodySeat)
 
 
 def procedure(id: UUID, *, actor: Actor) -> WrittenProcedure:
@@ -83,10 +85,27 @@ def procedures(of: Body, *, actor: Actor, most: int = MOST) -> Sequence[WrittenP
     return db.session.scalars(latest.limit(most)).all()
 
 
+def votes_in_writing(*, now: datetime) -> Sequence[ColumnElement[bool]]:
+    """Return what is true of a seat with a vote in writing.
+
+    A deputy has one only while their member's seat is over; of several, the one entered first.
+    """
+    member_left = exists().where(Principal.id == BodySeat.deputy_of_id, Principal.ends_at <= now)
+    another_first = exists().where(
+        OtherDeputy.body_id == BodySeat.body_id,
+        OtherDeputy.deputy_of_id == BodySeat.deputy_of_id,
+        OtherDeputy.id < BodySeat.id,
+        OtherDeputy.votes,
+        OtherDeputy.starts_at <= now,
+        OtherDeputy.ends_at.is_(None) | (OtherDeputy.ends_at > now),
+    )
+    answers = BodySeat.deputy_of_id.is_(None) | (member_left & ~another_first)
+    return (BodySeat.votes.expression, answers, *seat_counts(now=now))
+
+
 def select_votes(body_id: UUID, *, now: datetime) -> Select[BodySeat]:
-    """Select the seats that have a vote in writing: those of deputies have none."""
-    votes = (BodySeat.votes, BodySeat.deputy_of_id.is_(None), *seat_counts(now=now))
-    return select(BodySeat).where(BodySeat.body_id == body_id, *votes)
+    """Select the seats of a body that have a vote in writing."""
+    return select(BodySeat).where(BodySeat.body_id == body_id, *votes_in_writing(now=now))
 
 
 def has_voters(body: Body, *, now: datetime) -> bool:
@@ -104,6 +123,8 @@ def voters(of: WrittenProcedure, *, now: datetime) -> Sequence[BodySeat]:
         rows = rows.where(in_time | ~BodySeat.body.has(Body.rivals))
     if (ids := counted_seats(of)) is not None:
         rows = select(BodySeat).where(BodySeat.id.in_(ids))
+    elif of.state in COUNTED:  # by a version that asked no deputy
+        rows = rows.where(BodySeat.deputy_of_id.is_(None))
     seats = db.session.scalars(rows.options(joinedload(BodySeat.person))).all()
     return sorted(seats, key=lambda seat: seat.person.name_key)
 
@@ -113,7 +134,7 @@ def counted_seats(of: WrittenProcedure) -> Sequence[UUID] | None:
 
     Their days do not tell it: seats are entered and ended afterwards, too.
     """
-    if of.state not in {WrittenState.DECIDED, WrittenState.NO_QUORUM}:
+    if of.state not in COUNTED:
         return None
     query = select(AuditEvent.details).where(
         AuditEvent.subject_type == WrittenProcedure.__tablename__,
