@@ -46,6 +46,7 @@ class Story:
 
     def __init__(self, world):
         self.world, self.now = world, START
+        self.refused = []
 
     def run_step(self, step):
         self.now += timedelta(hours=1)
@@ -53,7 +54,7 @@ class Story:
             with transaction():
                 getattr(self, step[0])(*step[1:])
         except Refused:
-            pass
+            self.refused.append(step)
 
     def row(self, model, kind, n):
         return db.session.get_one(model, self.world[kind][n])
@@ -141,5 +142,7 @@ def test_a_seat_without_a_live_source_gives_no_right(app, worlds, dialect):
             for step in told:
                 story.run_step(step)
                 story.check()
+        if told == EVERY_WAY:
+            assert story.refused == []
 
     holds()
