@@ -1,9 +1,11 @@
 """What the terms say about the strategy and consultations, and how far an action is."""
 
+from collections.abc import Iterable
 from datetime import date, datetime, timedelta
 
 from portal.core.wording import N_, Sentence
 from portal.models import (
+    Body,
     Consultation,
     ConsultationAnswer,
     ConsultationPhase,
@@ -79,9 +81,14 @@ def is_incomplete(consultation: Consultation, *, now: datetime) -> Sentence | No
     """Say why a consultation cannot be published."""
     if not consultation.questions:
         return NO_QUESTION
-    if not consultation.asks_members and all(body.dissolved_on for body in consultation.bodies):
+    if asks_nobody(consultation.bodies, asks_members=consultation.asks_members):
         return NOBODY_ASKED
     return DAYS_OVER if consultation.closes_on < local_day(now=now) else None
+
+
+def asks_nobody(bodies: Iterable[Body], *, asks_members: bool) -> bool:
+    """Tell whether a consultation asks neither the members nor a body that still exists."""
+    return not asks_members and all(body.dissolved_on for body in bodies)
 
 
 def has_opened(consultation: Consultation, *, now: datetime) -> Sentence | None:

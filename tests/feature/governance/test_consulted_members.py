@@ -152,3 +152,11 @@ def test_a_reminder_does_not_clash_with_an_open_form(app, at, browser, session, 
     answer = {f"answer_{question.id.hex}": "More fairs."}
     browser.send("governance.consultation_response", opened | answer, id=voice.id)
     assert voice.sent_at
+
+
+def test_a_consultation_that_opens_later_goes_on_asking_somebody(office, make):
+    asked = make.Consultation(opens_on=today() + timedelta(days=3))
+    nobody = {"asks_members": ""}
+    page = office.fill("governance.edit_consultation", nobody, id=asked.id, expect=422)
+    assert "Say first whom you ask" in page.text
+    assert asked.asks_members

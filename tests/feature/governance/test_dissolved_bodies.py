@@ -5,6 +5,7 @@ from sqlalchemy import select
 
 from portal.models import BallotState, BodyMeeting, ConsultationState, OutgoingMail
 from tests.factories.base import days
+from tests.feature.governance.votes.test_counting import certify
 from tests.support.browser import filled_in
 
 
@@ -114,3 +115,18 @@ def test_it_adopted_the_first_strategy_no_later_than_its_last_day(office, make):
     told["decided_on"] = str(board.dissolved_on)
     office.fill("governance.adopt_first_strategy", told, id=draft.id)
     assert draft.resolution.decided_on == board.dissolved_on
+
+
+def test_nobody_is_told_to_make_room_in_a_dissolved_body(browser, make):
+    member, body = make.voting_member(), make.Body(slug="board")
+    ballot = make.Ballot(kind="election", seats=1, seats_body=body, state=BallotState.SCHEDULED)
+    ada = make.BallotOption(ballot=ballot, answer="candidate", person=make.Person())
+    browser.sign_in(make.colleague(member))
+    browser.fill("governance.cast_vote", {"chosen": str(ada.id)}, id=ballot.id, slug=member.slug)
+    ballot.opens_at, ballot.closes_at = days(-8), days(-1)
+    browser.sign_in(make.staff("membership"))
+    browser.press("governance.body", "Dissolve it", slug="board")
+    certify(browser, make, ballot)
+    page = browser.get("governance.ballot", id=ballot.id)
+    assert "The protocol is certified" in page.text
+    assert "empty seat" not in page.text

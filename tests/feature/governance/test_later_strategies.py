@@ -1,10 +1,13 @@
 """What goes on when one version of the strategy replaces another."""
 
+from datetime import date
+
 import pytest
 from sqlalchemy import select
 
 from portal.models import GovernanceAudience, OutgoingMail, Strategy
 from tests.factories.base import days
+from tests.factories.members import today
 
 
 @pytest.fixture
@@ -188,3 +191,44 @@ def test_staff_read_that_a_public_version_returns_with_the_reports_for_members(
     adopt(browser, make, amended)
     page = browser.get("governance.take_back_adoption", id=amended.id)
     assert ("that returns is public" in page.text) is (audience is GovernanceAudience.EVERYBODY)
+
+
+def test_the_owner_in_a_draft_does_not_report_on_the_action_in_force(browser, make, amended):
+    copy = amended.aims[0].actions[0]
+    copy.owner = make.BodySeat().person
+    browser.press("governance.strategy_version", "Let it be read", id=amended.id)
+    browser.sign_in(copy.owner)
+    assert "Tell how far it is" not in browser.get("governance.strategy_action", id=copy.id).text
+    report = {"value": "55", "read_on": days(0).date().isoformat()}
+    browser.send("governance.update_strategy_action", report, id=copy.id, expect=403)
+
+
+def test_a_report_from_a_draft_has_the_measure_in_force(browser, action, amended):
+    copy = amended.aims[0].actions[0]
+    copy.start = copy.target = None
+    browser.fill("governance.update_strategy_action", {"value": "30"}, id=copy.id)
+    assert "Members in a project: 30" in browser.get("governance.strategy").text
+
+
+def test_a_new_action_of_a_draft_takes_reports(browser, make, amended):
+    new = make.StrategyAction(aim=amended.aims[0], position=2)
+    browser.fill("governance.update_strategy_action", {"value": "31"}, id=new.id)
+    assert "31" in browser.get("governance.strategy_action", id=new.id).main.text
+
+
+@pytest.mark.parametrize(("field", "step"), [("first_year", 1), ("last_year", -1)])
+def test_a_draft_keeps_the_years_in_which_an_action_is_due(browser, amended, field, step):
+    year, copy = getattr(amended, field), amended.aims[0].actions[0]
+    copy.due_on = date(year, 6, 1)
+    fewer = {field: str(year + step)}
+    page = browser.fill("governance.edit_strategy", fewer, id=amended.id, expect=422)
+    assert f"“{copy.title_en}” is due on 1 June {year}, outside these years." in page.text
+    assert page.select_one("[aria-invalid=true]")["name"] == field
+    copy.due_on = None
+    browser.fill("governance.edit_strategy", fewer, id=amended.id)
+
+
+def test_a_year_that_has_not_begun_is_not_reviewed(browser, action):
+    review = {"year": str(today().year + 1), "text_en": "Much was done."}
+    page = browser.fill("governance.write_review", review, id=action.aim.strategy_id, expect=422)
+    assert "Choose a year that has begun." in page.text

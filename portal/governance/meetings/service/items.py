@@ -35,6 +35,10 @@ CANCELLED = Sentence(N_("This meeting is cancelled. The agenda stays as it is.")
 BEGUN = Sentence(
     N_("The meeting has begun, and nobody was told of this. It can be discussed, not decided.")
 )
+PROPOSAL_STAYS = Sentence(
+    N_("The meeting has begun, so the proposal stays as people read it. Other words belong in the"
+       " resolution.")
+)  # fmt: skip
 ALREADY_CALLED = Sentence(N_("The meeting is called. Say why the item is dropped."))
 NOT_NOW = Sentence(N_("This can be done from the call until the meeting begins."))
 DROPPED = Sentence(N_("This item was dropped. Put it on the agenda of another meeting."))
@@ -87,8 +91,13 @@ def add(
 
 def require_time(meeting: BodyMeeting, *, now: datetime) -> None:
     """Refuse something more to decide once a meeting has begun."""
-    if meeting.called_at and meeting.starts_at <= now:
+    if has_begun(meeting, now=now):
         raise Mistake("purpose", BEGUN)
+
+
+def has_begun(meeting: BodyMeeting, *, now: datetime) -> bool:
+    """Tell whether a meeting to which people were called has begun."""
+    return meeting.called_at is not None and meeting.starts_at <= now
 
 
 def announce_item(item: AgendaItem, news: str = "added", *, now: datetime) -> None:
@@ -159,6 +168,8 @@ def edit(
     changed = (words.proposal, words.purpose) != (item.proposal, item.purpose) or paper is not None
     if decides:
         require_time(item.meeting, now=now)
+    if was_to_decide and words.proposal != item.proposal and has_begun(item.meeting, now=now):
+        raise Mistake("proposal", PROPOSAL_STAYS)
     for name, value in asdict(words).items():
         setattr(item, name, value)
     if paper is not None:

@@ -408,6 +408,11 @@ class ReviewForm(Form):
     )
     text_nb = MarkedText(_("Text in Norwegian"), description=MARKS, validators=[TEXT])
 
+    def validate_year(self, field: WholeField) -> None:
+        """Refuse a year that has not begun."""
+        if field.data and field.data > local_day(now=request_time()).year:
+            raise ValidationError(_("Choose a year that has begun."))
+
 
 class NewReviewForm(ReviewForm):
     """Add the review of a year."""

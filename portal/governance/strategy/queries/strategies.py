@@ -126,17 +126,26 @@ def action(id: UUID, *, actor: Actor | None) -> StrategyAction:
 
 
 def latest_copy(of: StrategyAction) -> StrategyAction:
-    """Return an action of a replaced version as it was adopted last; any other as it is."""
-    if of.aim.strategy.state is not StrategyState.REPLACED:
+    """Return an action as it was adopted last, or as it is if no version with it was adopted."""
+    if of.aim.strategy.state is StrategyState.ADOPTED:
         return of
     copies = (
         select(StrategyAction)
         .join(StrategyAction.aim)
         .join(StrategyAim.strategy)
-        .where(StrategyAction.first_id == of.history_id, Strategy.state.in_(ONCE_IN_FORCE))
+        .where((StrategyAction.id == of.history_id) | (StrategyAction.first_id == of.history_id))
+        .where(Strategy.state.in_(ONCE_IN_FORCE))
         .order_by(Strategy.state != StrategyState.ADOPTED, Strategy.number.desc())
     )
     return db.session.scalar(copies.limit(1)) or of
+
+
+def action_to_report(id: UUID, *, actor: Actor) -> StrategyAction:
+    """Find an action to report on: for a draft's copy, the adopted one, whose figures it shares."""
+    found = action(id, actor=actor)
+    if found.aim.strategy.state in ONCE_IN_FORCE:
+        return found
+    return action(latest_copy(found).id, actor=actor)
 
 
 def is_reported_in_public(action: StrategyAction) -> bool:

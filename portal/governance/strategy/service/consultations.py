@@ -148,6 +148,8 @@ def edit_consultation(
             require_still_asked(consultation, terms, bodies)
             require_no_wider_audience(consultation, terms.audience)
             require_no_new_readers(consultation, terms, bodies)
+        elif rules.asks_nobody(bodies, asks_members=terms.asks_members):
+            raise Mistake("asks_members", rules.NOBODY_ASKED)
     require_free_year(consultation, terms.closes_on.year)
     if terms.closes_on != consultation.closes_on:  # it may take answers again
         consultation.asked_count = consultation.answered_count = None

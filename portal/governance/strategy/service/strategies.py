@@ -11,7 +11,7 @@ from sqlalchemy.orm import InstrumentedAttribute
 from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, Refused
-from portal.core.wording import N_, Sentence
+from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
 from portal.governance.bodies.queries.seats import has_left
 from portal.governance.meetings.service.meetings import DISSOLVED
@@ -60,6 +60,7 @@ NEVER_IN_FORCE = Sentence(
 )
 CHANGED = Sentence(N_("The draft was changed since you opened this page. Read it once more."))
 NOT_YET = Sentence(N_("This day has not come yet."))
+DUE_OUTSIDE = N_("“%(action)s” is due on %(day)s, outside these years. Change its day first.")
 Part = StrategyAim | StrategyAction
 Numbered = Part | ConsultationQuestion
 
@@ -157,7 +158,20 @@ def edit_strategy(
     strategy: Strategy, terms: StrategyTerms, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
     """Change what a version says of itself."""
+    require_unfrozen(strategy)
+    require_days_within(strategy, terms)
     edit(strategy, terms, of=strategy, version=version, actor=actor, now=now)
+
+
+def require_days_within(strategy: Strategy, terms: StrategyTerms) -> None:
+    """Refuse to take away a year in which an action is due."""
+    dropped = set(range(strategy.first_year, strategy.last_year + 1))
+    dropped -= set(range(terms.first_year, terms.last_year + 1))
+    for action in (each for aim in strategy.aims for each in aim.actions):
+        if (day := action.due_on) and day.year in dropped:
+            field = "first_year" if day.year < terms.first_year else "last_year"
+            values = {"action": Bilingual.of(action, "title"), "day": day}
+            raise Mistake(field, Sentence(DUE_OUTSIDE, values))
 
 
 def edit(

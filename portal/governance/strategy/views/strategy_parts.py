@@ -119,7 +119,7 @@ def remove_strategy_action(action: StrategyAction) -> ResponseReturnValue:
 
 
 @bp.route("/strategy/actions/<uuid:id>/update", methods=["GET", "POST"])
-@allows(policy.updates, on=queries.action, form=UpdateForm)
+@allows(policy.updates, on=queries.action_to_report, form=UpdateForm)
 def update_strategy_action(action: StrategyAction, form: UpdateForm) -> ResponseReturnValue:
     """Say how far an action is today."""
     if not form.accepted:

@@ -240,6 +240,8 @@ def certify(
     if first == actor.id:
         raise Refused(BY_ANOTHER)
     people = save_result(ballot, result, replaces_id=replaces_id, actor=actor, now=now)
+    if ballot.seats_body and ballot.seats_body.dissolved_on:  # no seat can be made free there
+        return Certification(by_two=True)
     return Certification(
         by_two=True,
         unseated=[each.name for each in people if each.state is PersonState.ACTIVE],

@@ -117,3 +117,14 @@ def test_minutes_are_sent_again_though_a_later_meeting_replaced_their_resolution
     assert "Correct the resolution" not in page.text
     browser.send("governance.send_minutes", id=past_meeting.id)
     assert past_meeting.state is BodyMeetingState.MINUTED
+
+
+def test_a_proposal_is_not_reworded_once_the_meeting_has_begun(browser, meeting, kari):
+    [item] = meeting.items
+    meeting.starts_at = days(-1)
+    browser.sign_in(kari)
+    other = {"proposal": "The board sells the house."}
+    page = browser.fill("governance.edit_item", other, id=item.id, expect=422)
+    assert "the proposal stays as people read it" in page.text
+    browser.fill("governance.edit_item", {"title": "The loan"}, id=item.id)
+    assert (item.title, item.proposal) == ("The loan", "The board borrows a million.")
