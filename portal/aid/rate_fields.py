@@ -1,6 +1,7 @@
 """A rate of the euro that somebody types: a slipped comma is ten times the aid."""
 
 from contextlib import suppress
+from datetime import date
 from decimal import Decimal
 
 from flask_babel import lazy_gettext as _
@@ -20,6 +21,8 @@ from portal.web.forms.form import BlankForm, Form
 
 #: A rate that differs by more than this share from the last known one is a typing error.
 FAR = Decimal("0.25")
+#: Over the years the euro moves by more than that, but it has not doubled or halved.
+DRIFT = 2
 FAR_FROM_KNOWN = N_(
     "We know the rate of that day: %(rate)s. Leave this empty, or look where the comma is."
 )
@@ -63,15 +66,22 @@ class RateOfThatDay(EuroRate):
     """What one euro cost on the day of the form's `granted_on`, which we may know ourselves."""
 
     def post_validate(self, form: Form, validation_stopped: bool) -> None:
-        """Refuse what is more than a quarter from the rate that is known for that day."""
+        """Refuse what is far from the rate of that day, or from the last if that is unknown."""
         super().post_validate(form, validation_stopped)
-        if not (self.euro and form["granted_on"].data):
-            return
+        day = form["granted_on"].data
+        if self.euro and day and (reason := self.why_unlikely(self.euro, day)):
+            raise ValidationError(translate_sentence(reason))
+
+    def why_unlikely(self, typed: Decimal, day: date) -> Sentence | None:
+        """Say which known rate speaks against the one that was typed for a day."""
         with suppress(Refused):  # none is known
-            known = rate_on(EURO, form["granted_on"].data).rate
-            if self.is_far_from(known):
-                values = {"rate": write_rate(known)}
-                raise ValidationError(translate_sentence(Sentence(FAR_FROM_KNOWN, values)))
+            known = rate_on(EURO, day).rate
+            values = {"rate": write_rate(known)}
+            return Sentence(FAR_FROM_KNOWN, values) if self.is_far_from(known) else None
+        last = rate_to_compare(EURO, day)
+        if last is None or last.rate / DRIFT < typed < last.rate * DRIFT:
+            return None
+        return Sentence(FAR_FROM_LAST, {"rate": write_rate(last.rate), "day": last.quoted_on})
 
 
 class RateForm(BlankForm):

@@ -58,6 +58,15 @@ def test_a_typed_rate_is_compared_with_that_of_its_day(office, session):
     assert "We know the rate of that day" in page.text
 
 
+@pytest.mark.parametrize(("typed", "status"), [("1,15", 422), ("78", 422), ("7,8", 302)])
+def test_a_typed_rate_of_an_unknown_day_is_compared_with_the_last(office, typed, status):
+    enter_rate(office, "11,5")
+    day = str(days(-200).date())
+    aid = {"scheme": "small", "purpose": "Fair", "amount": "500000", "granted_on": day}
+    page = office.fill("aid.enter_earlier", aid | {"rate": typed}, slug="fjordlyd", expect=status)
+    assert ("far from the last rate" in page.text) is (status == 422)
+
+
 def test_a_wrong_rate_of_an_earlier_day_is_corrected_and_audited(office, session):
     enter_rate(office, "1,15")
     day = days(-30).date()
