@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 from portal.extensions import db
 from portal.models import SearchDocument
 from portal.search.index import rebuild
-from tests.bench import cohort
+from tests.bench import aid, cohort
 from tests.bench.pages import pages
 from tests.bench.seeding import seed
 from tests.support.statements import recorded_statements
@@ -43,6 +43,15 @@ def test_a_cohort_of_200_with_five_years_of_figures_opens_within_the_statements_
     assert "200 of 200 companies: 600 → 600<" in shown["portfolio"]
     assert "<h2>60 months after the start</h2>" in shown["portfolio"]
     assert "150 more stand in the file." in shown["portfolio"]
+
+
+def test_200_companies_with_ten_years_of_lines_open_within_the_statements_allowed(app):
+    client = app.test_client(use_cookies=False)
+    for page in aid.pages(aid.seed(app, 8000)):
+        with recorded_statements() as statements:
+            answer = client.get(page.path, headers={"Cookie": f"portal={page.cookie}"})
+        assert answer.status_code == 200, page.name
+        assert len(statements) <= page.statements, page.name
 
 
 def index(app):
