@@ -100,8 +100,11 @@ def changes_by_company(
     programme: Programme, requested: Sequence[Figure], period: Period
 ) -> Mapping[str, Mapping[UUID, Change]]:
     """Compare the start with the last day of a report, by key of the figure and company."""
-    day, by_key = period.to_on, {figure.key: figure for figure in requested}
-    statement = select_starts_and_nows(programme, requested, today=day, until=day, actor=TEAM)
+    by_key = {figure.key: figure for figure in requested}
+    today = min(period.to_on, period.today)  # who still has time to answer is not silent
+    statement = select_starts_and_nows(
+        programme, requested, today=today, until=period.to_on, actor=TEAM
+    )
     rows = db.session.execute(statement.add_columns(First.organisation_id))
     changes: dict[str, dict[UUID, Change]] = defaultdict(dict)
     for key, turned_down, *columns, company in rows:

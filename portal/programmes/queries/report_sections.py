@@ -42,6 +42,7 @@ from portal.models import (
 from portal.models.programmes.cohorts import first_day_in_cohort, has_begun
 from portal.platform import language
 from portal.platform.exchange_rates import KRONER
+from portal.programmes.queries.figure_requests import UNANSWERED
 from portal.programmes.queries.offers import was_taken_in_late
 from portal.programmes.queries.portfolio_scope import is_withdrawn
 from portal.programmes.rules.cohorts import LEFT, OPEN_MILESTONES
@@ -413,7 +414,8 @@ def money(programme: Programme, period: Period) -> ReportSection:
 
 
 def answers(programme: Programme, period: Period) -> ReportSection:
-    """Return who was asked for figures in the period, and who answered."""
+    """Return who was asked for figures in the period, and who answered or is overdue."""
+    so_far = replace(period, to_on=period.today - timedelta(days=1))
     requests = db.session.execute(
         select(
             FigureRequest.id, COMPANY_ID, Organisation.display_name,
@@ -424,6 +426,7 @@ def answers(programme: Programme, period: Period) -> ReportSection:
         .join(Participation.cohort)
         .where(Cohort.programme_id == programme.id)
         .where(was_first_due_in(period), ~is_withdrawn())
+        .where(FigureRequest.state.not_in(UNANSWERED) | was_first_due_in(so_far))
         .order_by(FigureRequest.as_of, Organisation.name_key)
     ).all()  # fmt: skip
     numbers = count_by_state("answers.asked", requests, state_of=outcome_of)

@@ -52,6 +52,10 @@ START_STAYS = Sentence(
     N_("The figures of its start would count as 0. If it closed later, choose “In business” here,"
        " and enter the closure on a later request. Else empty the figures.")
 )  # fmt: skip
+OWN_START_STAYS = Sentence(
+    N_("These are the figures of your start, and they would count as 0. If the company closed"
+       " later, choose “In business”, as it was then. Else empty the figures.")
+)  # fmt: skip
 COVERED = N_(
     "The answer of %(day)s covers these months too, so this could count twice. Leave it empty here."
 )
@@ -91,6 +95,8 @@ def answer(request: FigureRequest, submission: SubmittedAnswer, *, now: datetime
         return
     theirs = {**current_values(request), "reply": request.reply}
     require_version(request, submission.version, theirs=theirs)
+    if wipes_start(request, submission):
+        raise Mistake("fate", OWN_START_STAYS)
     require_not_covered(request, submission)
     FIGURES.make("answer", request, actor=PORTAL, now=now)
     was_over = request.fate in OVER
@@ -108,12 +114,7 @@ def enter(
     """Save figures that staff learned elsewhere, with their source."""
     lock(request)
     require_version(request, submission.version, theirs=current_values(request))
-    has_figures = any(each.hundredths for each in submission.figures)
-    if (
-        has_figures
-        and request.moment is FigureMoment.START
-        and submission.fate is CompanyFate.CLOSED
-    ):
+    if wipes_start(request, submission):
         raise Mistake("fate", START_STAYS)
     require_not_covered(request, submission)
     with db.session.no_autoflush:  # the check constraint holds only once all is set
@@ -128,6 +129,15 @@ def enter(
     )
     waive_earlier(request, actor=actor, now=now)
     propagate_closure(request, was_over=was_over, actor=actor, now=now)
+
+
+def wipes_start(request: FigureRequest, submission: SubmittedAnswer) -> bool:
+    """Tell whether an answer gives the figures of a start with a closure, which counts as 0."""
+    is_start, is_closed = (
+        request.moment is FigureMoment.START,
+        submission.fate is CompanyFate.CLOSED,
+    )
+    return is_start and is_closed and any(each.hundredths for each in submission.figures)
 
 
 def require_not_covered(request: FigureRequest, submission: SubmittedAnswer) -> None:

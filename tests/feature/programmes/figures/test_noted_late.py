@@ -77,6 +77,16 @@ def test_a_later_closure_does_not_wipe_the_figures_of_the_start(
     browser.fill("programmes.enter_figures", closed | {"figure_employees": ""}, **at)
 
 
+def test_a_company_that_has_closed_since_does_not_wipe_its_own_start(browser, figure_request, link):
+    figure_request.asks_fate = True
+    closed = {"figure_employees": "8", "fate": "closed"}
+    page = browser.fill("figures.answer", closed, token=link, expect=422)
+    assert "These are the figures of your start" in page.text
+    assert page.select_one("[name=figure_employees]")["value"] == "8"
+    browser.fill("figures.answer", closed | {"figure_employees": ""}, token=link)
+    assert figure_request.fate == "closed"
+
+
 def test_a_company_that_the_register_calls_gone_was_in_business_at_its_start(
     browser, session, team, company, figure_request, later, run_jobs
 ):
