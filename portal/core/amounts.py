@@ -162,3 +162,8 @@ def without_currency(text: str, currency: str) -> str:
 def _is_plain(text: str, decimals: int) -> bool:
     match = PLAIN.fullmatch(text)
     return match is not None and len(match[1] or "") <= decimals
+
+
+def half_up(number: float) -> int:
+    """Round as people and spreadsheets do: `round` makes 12 of 12.5."""
+    return int(number + 0.5)

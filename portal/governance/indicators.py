@@ -5,10 +5,10 @@ from datetime import date
 
 from sqlalchemy import ColumnElement, Row, Select, case, func, or_, select
 
+from portal.core.amounts import half_up
 from portal.core.dates import months_after
 from portal.core.wording import N_, Bilingual
 from portal.extensions import db
-from portal.governance.strategy.presentation import half_up
 from portal.governance.strategy.queries.strategies import counts_for
 from portal.models import (
     Ballot,

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from sqlalchemy import func, or_, select
 from sqlalchemy.orm import contains_eager
 
+from portal.core.amounts import half_up
 from portal.core.wording import N_
 from portal.extensions import db
 from portal.models import Cluster, IndicatorUnit, OfficePost, OfficeTraining, members_on
@@ -37,7 +38,7 @@ def management_years(at: AsOf) -> Reading:
     months = months_begun - (at.today.day < founded_on.day)  # the last one is not over
     return Reading(
         value=months * 100 // 12,
-        numbers={"years": round(months / 12, 1)},
+        numbers={"years": half_up(months * 10 / 12) / 10},
         counted=[ListedRow(name="", about=N_("Founded"), on=founded_on)],
     )
 

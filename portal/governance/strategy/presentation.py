@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from uuid import UUID
 
+from portal.core.amounts import half_up
 from portal.core.wording import Bilingual
 from portal.models import (
     Consultation,
@@ -56,11 +57,6 @@ def chart(question: ConsultationQuestion, counts: Mapping[int, int]) -> Chart:
     total = sum(n * times for n, times in counts.items())
     mean = half_up(total * 10 / answered) / 10 if rated else None
     return Chart(question=question, answered=answered, bars=bars, mean=mean)
-
-
-def half_up(number: float) -> int:
-    """Round as people and spreadsheets do: `round` makes 12 of 12.5."""
-    return int(number + 0.5)
 
 
 def share(number: int, answered: int) -> int:

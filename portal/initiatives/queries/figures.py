@@ -17,6 +17,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import InstrumentedAttribute
 
+from portal.core.amounts import half_up
 from portal.extensions import db
 from portal.models import AnySelect, CatalogueItem, HelpRequest, HelpUnit, Initiative
 
@@ -40,7 +41,7 @@ class YearOfHelp:
     @property
     def rating(self) -> float | None:
         """How companies rated it on average, of five."""
-        return round(self.points / self.ratings, 1) if self.ratings else None
+        return half_up(self.points * 10 / self.ratings) / 10 if self.ratings else None
 
 
 def latest_years(initiative: Initiative | None, *, today: date) -> Sequence[YearOfHelp]:
