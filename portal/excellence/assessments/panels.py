@@ -66,6 +66,11 @@ LINES = {
         N_("The certificate is valid until %(day)s, and to get ready takes some months."),
         "assessments.index",
     ),
+    "visit": (
+        N_("Agree on the days of the experts’ visit"),
+        N_("The certificate is valid until %(day)s, and its renewal has no visit yet."),
+        "assessments.index",
+    ),
     "ended": (
         N_("Get ready to renew the label"),
         N_("The certificate ended on %(day)s. Some can still be renewed for a while."),

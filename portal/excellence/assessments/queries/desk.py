@@ -127,15 +127,16 @@ def certificate_parts(*, now: datetime) -> Iterator[AnySelect]:
     )
     today = rules.own_day(now)
     over = Assessment.certificate_to < today
-    is_alive = (Later.state != AssessmentState.PREPARING) | (Later.visit_ends_at > now)
-    is_renewed = later.where(case((Later.visit_ends_at.is_(None), ~over), else_=is_alive))
+    is_prepared, no_visit = Later.state == AssessmentState.PREPARING, Later.visit_ends_at.is_(None)
+    is_alive = ~is_prepared | (Later.visit_ends_at > now)
+    is_renewed = later.where(case((no_visit, ~over & ~is_prepared), else_=is_alive))
     renewable = or_(
         Assessment.renewable_to >= today,
         Assessment.renewable_to.is_(None)
         & (Assessment.certificate_to >= today - rules.RENEWED_AFTER),
     )
     yield select(
-        case((over, "ended"), else_="renew"),
+        case((over, "ended"), (later.where(is_prepared, no_visit), "visit"), else_="renew"),
         Assessment.id,
         literal(""),
         Assessment.certificate_to,

@@ -3,19 +3,26 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from math import ceil
 from uuid import UUID
 
 from uuid_utils.compat import uuid7
 
 from portal.core.errors import Refused
+from portal.core.wording import N_, Sentence
 from portal.excellence.assessments import rules
 from portal.excellence.assessments.queries import assessments as queries
-from portal.excellence.assessments.service.preparation import MOST_BYTES, TOO_MUCH
+from portal.excellence.assessments.service.preparation import MOST_BYTES
 from portal.excellence.indicators.service.plans import successors
 from portal.extensions import db
 from portal.models import Actor, Assessment, AssessmentDocument
 from portal.platform import files
 from portal.platform.files import Upload
+
+TOO_LARGE = N_(
+    "The documents have %(size)s megabytes together, and may have 100. The largest is “%(title)s”:"
+    " take it away, or replace it with a smaller file."
+)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -34,7 +41,9 @@ def copy_filed_documents(assessment: Assessment) -> Sequence[CopiedDocument]:
     enclosed = queries.enclosed_documents(indicators)
     size = queries.size_of_documents(assessment) + sum(file.size for _row, file in enclosed)
     if size > MOST_BYTES:
-        raise Refused(TOO_MUCH)
+        own = [(row.file.size, row.title) for row in queries.documents(assessment)]
+        _size, largest = max(own + [(file.size, row.title) for row, file in enclosed])
+        raise Refused(Sentence(TOO_LARGE, {"size": ceil(size / 2**20), "title": largest}))
     return [
         CopiedDocument(
             indicator_id=by_code[row.code], title=row.title, upload=files.copy_file(file)

@@ -1,8 +1,11 @@
 """What is filed for an indicator is copied into the evidence when that is frozen."""
 
+from io import BytesIO
+
 import pytest
 from sqlalchemy import select
 
+from portal.excellence.assessments.service import copied_documents
 from portal.extensions import db
 from portal.models import (
     Assessment,
@@ -74,3 +77,15 @@ def test_what_is_filed_is_enclosed_once_after_frozen_evidence_was_given_up(
     browser.press("assessments.freeze", "Freeze the evidence", id=newer.id)
     pack = session.scalars(select(AssessmentPack).filter_by(assessment_id=newer.id)).one()
     assert [len(each["documents"]) for each in pack.content["questions"][1:3]] == [1, 1]
+
+
+def test_evidence_that_is_too_large_names_its_largest_document(
+    browser, ready, indicators, monkeypatch
+):
+    monkeypatch.setattr(copied_documents, "MOST_BYTES", 100)
+    for title, size in (("Statutes", 10), ("Annual report", 80), ("Budget", 20)):
+        sent = {"title": title, "file": (BytesIO(b"%PDF-1.4 " + b"x" * size), "report.pdf")}
+        browser.fill("label.add_document", sent, id=indicators[4].id)
+    page = browser.press("assessments.freeze", "Freeze the evidence", id=ready.id, expect=409)
+    assert "The largest is “Annual report”" in page.text
+    assert ready.frozen_at is None

@@ -78,6 +78,14 @@ def test_a_sheet_that_says_at_least_is_not_read_as_a_limit(browser, session, fir
     assert session.scalars(select(Indicator.at_most).filter_by(minimum=90_00)).all() == [False]
 
 
+@pytest.mark.both_databases
+def test_a_renewal_stays_on_the_desk_until_its_visit_has_days(browser, session, passed):
+    later = begin(browser, session)
+    assert "Agree on the days of the experts’ visit" in browser.get("site.desk").text
+    later.visit_starts_at, later.visit_ends_at = days(30), days(32)
+    assert "Agree on the days" not in browser.get("site.desk").text
+
+
 def test_a_visit_that_did_not_take_place_renews_nothing(browser, session, passed):
     assert "renew the label" in browser.get("site.desk").text
     later = begin(browser, session)
