@@ -22,7 +22,7 @@ from sqlalchemy.orm import Session
 
 from portal.cli.catalogues import compile_all
 from portal.extensions import db
-from portal.models import CohortState, Organisation, Outcome, Person
+from portal.models import ApplicationState, CohortState, Organisation, Outcome, Person
 from tests import factories as make
 from tests.factories.base import days
 from tests.feature.programmes.records import approved
@@ -88,6 +88,7 @@ def measure(database: Database, size: int) -> dict[str, float]:
         make.set_up()
         browser = TimedBrowser(database.app, session)
         run_cohort(browser, size)
+        decide_stage(browser, size)
         decide_calls(browser, 2 * size)
         enlarge_event(browser, 2 * size)
     database.clear()
@@ -122,6 +123,25 @@ def run_cohort(browser: Browser, size: int) -> None:
     browser.fill("programmes.end_cohort", REASON | graduates, id=cohort.id, move="complete")
     browser.sign_in(make.staff("programmes"))
     browser.fill("programmes.reopen_cohort", REASON, id=cohort.id)
+
+
+def decide_stage(browser: Browser, size: int) -> None:
+    """Prepare one decision for all applications of a stage, and have a colleague approve them."""
+    stage, ids = make.CallStage(), []
+    for company in companies(size):
+        application = make.Application(
+            call=stage.call, organisation=company, sent=True, stage=stage,
+            state=ApplicationState.IN_REVIEW,
+        )  # fmt: skip
+        make.StageResult(application=application, stage=stage)
+        ids.append(str(application.id))
+    browser.sign_in(make.staff("programmes"))
+    words = {"applications": ids, "outcome": "unsuccessful", "feedback": "Thanks, [company]."}
+    browser.fill("programmes.decide_together", words, id=stage.id)
+    browser.sign_in(make.staff("programmes"))
+    page = browser.get("programmes.approve_together", id=stage.call_id)
+    ticked = [box["value"] for box in page.select("input[name=decisions]")]
+    browser.fill("programmes.approve_together", {"decisions": ticked}, id=stage.call_id)
 
 
 def decide_calls(browser: Browser, size: int) -> None:
