@@ -26,7 +26,7 @@ from portal.governance.desk_query import DeskLineKind, DeskQuery, DeskRow, colum
 from portal.governance.meetings import policy
 from portal.governance.meetings.queries.approval import IS_DISPUTED
 from portal.governance.meetings.queries.calendars import is_called
-from portal.governance.meetings.queries.written_procedures import votes_in_writing
+from portal.governance.meetings.queries.written_procedures import select_votes
 from portal.governance.meetings.rules import SILENCE
 from portal.models import (
     Actor,
@@ -285,7 +285,8 @@ def proposals_to_answer(*, actor: Actor, now: datetime) -> DeskQuery | None:
     if not any(seat.votes for seat in actor.seats):
         return None
     own = select(BodySeat.id).where(BodySeat.person_id == actor.id)
-    votes = own.with_only_columns(BodySeat.body_id).where(*votes_in_writing(now=now))
+    votes = select_votes(BodySeat.body_id.in_(actor.body_ids), now=now)
+    bodies = votes.where(BodySeat.person_id == actor.id).with_only_columns(BodySeat.body_id)
     answered = exists().where(
         WrittenAnswer.procedure_id == WrittenProcedure.id, WrittenAnswer.seat_id.in_(own)
     )
@@ -293,7 +294,7 @@ def proposals_to_answer(*, actor: Actor, now: datetime) -> DeskQuery | None:
         id=WrittenProcedure.id, text=WrittenProcedure.title, at=WrittenProcedure.closes_at
     )
     return select(*row_columns).where(
-        WrittenProcedure.body_id.in_(votes),
+        WrittenProcedure.body_id.in_(bodies),
         WrittenProcedure.state == WrittenState.OPEN,
         WrittenProcedure.closes_at > now,
         ~answered,

@@ -76,7 +76,7 @@ def require_counted(duplicate: Person, *, now: datetime) -> None:
         select(BodySeat.id)
         .join(WrittenProcedure, WrittenProcedure.body_id == BodySeat.body_id)
         .where(WrittenProcedure.state == WrittenState.OPEN, closes_at <= now)
-        .where(BodySeat.person_id == duplicate.id, BodySeat.votes, BodySeat.deputy_of_id.is_(None))
+        .where(BodySeat.person_id == duplicate.id, BodySeat.votes)
         .where(BodySeat.starts_at < closes_at)
         .where(or_(BodySeat.ends_at.is_(None), BodySeat.ends_at >= closes_at))
     )

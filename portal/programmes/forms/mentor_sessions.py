@@ -1,6 +1,7 @@
 """What is asked about hours with mentors: when they are, what about, and what became of them."""
 
 from collections.abc import Sequence
+from datetime import date
 from typing import Any, Self
 from uuid import UUID
 
@@ -57,6 +58,12 @@ def place_field() -> Trimmed:
     )
 
 
+def require_within_year(day: date | None) -> None:
+    """Refuse a day further ahead than anybody plans, such as one with a mistyped year."""
+    if day and day > today(now=request_time()) + AHEAD:
+        raise ValidationError(gettext("Choose a day within a year."))
+
+
 class OpenHoursForm(BlankForm):
     """Several times at once, on a day and perhaps on the same day of each week."""
 
@@ -84,8 +91,11 @@ class OpenHoursForm(BlankForm):
         """Refuse weeks that end before they begin, or that nobody plans today."""
         if self.day.data and field.data and field.data < self.day.data:
             raise ValidationError(gettext("Choose a day after the first."))
-        if field.data and field.data > today(now=request_time()) + AHEAD:
-            raise ValidationError(gettext("Choose a day within a year."))
+        require_within_year(field.data)
+
+    def validate_day(self, field: DayField) -> None:
+        """Refuse a mistyped year."""
+        require_within_year(field.data)
 
     def hours(self) -> OfficeHours:
         """Return the times that are meant."""
@@ -144,6 +154,10 @@ class AppointmentForm(Form):
     starts_at = ZonedField(_("When"), validators=[InputRequired(_("Choose when you meet."))])
     minutes = minutes_field(_("Minutes"))
     place = place_field()
+
+    def validate_starts_at(self, field: ZonedField) -> None:
+        """Refuse a mistyped year."""
+        require_within_year(today(now=field.data) if field.data else None)
 
     def appointment(self) -> Appointment:
         """Return what was agreed."""
@@ -301,7 +315,9 @@ class PlanAgreedForm(Form):
 
     @classmethod
     def about(cls, *subjects: MentorSession, **_kwargs: object) -> Self:
-        """Propose four weeks from now."""
-        form = cls(data={"due_on": today(now=request_time()) + MILESTONE_NEAR * 4})
+        """Propose four weeks from now, or the cohort's last day if that comes before."""
+        day, place = today(now=request_time()), subjects[0].participation
+        last = max(day, place.cohort.ends_on) if place else date.max
+        form = cls(data={"due_on": min(day + MILESTONE_NEAR * 4, last)})
         form.seen.current = fingerprint(subjects[0])
         return form

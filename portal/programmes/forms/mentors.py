@@ -7,17 +7,20 @@ from flask_babel import gettext, ngettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, RadioField, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, Optional
+from wtforms.validators import InputRequired, Optional, ValidationError
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.core.alphabet import name_key
 from portal.models import Mentor, Mentoring, Participation, Service
 from portal.platform import language
 from portal.platform.auth.who import request_time
+from portal.platform.cluster import today
 from portal.programmes.forms.lengths_of_time import HoursField
+from portal.programmes.forms.mentor_sessions import require_within_year
 from portal.programmes.queries.mentor_matches import candidates
 from portal.programmes.queries.reviews import trades
 from portal.programmes.rules.mentors import Candidate, propose
+from portal.programmes.service.mentor_sessions import LATE
 from portal.programmes.service.mentorings import Terms
 from portal.programmes.service.mentors import Absence, Profile, profile_values
 from portal.web.forms.choices import as_id, distinct_names
@@ -113,6 +116,17 @@ class AwayForm(Edited, Form):
         description=_("What they have booked for these days is cancelled."),
         validators=[TEXT],
     )
+
+    def validate_away_from(self, field: DayField) -> None:
+        """Refuse a mistyped year: all that is booked from today on would be cancelled."""
+        long_ago = today(now=request_time()) - LATE
+        if field.data and field.data < long_ago and field.data != field.object_data:
+            raise ValidationError(gettext("That is long ago. Check the year, or begin today."))
+
+    def validate_away_until(self, field: DayField) -> None:
+        """Refuse a mistyped year."""
+        if field.data != field.object_data:
+            require_within_year(field.data)
 
     def read(self) -> None:
         """Refuse one day without the other, and the last before the first."""

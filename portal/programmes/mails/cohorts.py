@@ -246,13 +246,13 @@ def handed_in(milestone: Milestone, people: Iterable[Person]) -> Sequence[Letter
 
 
 def milestone_verdict(
-    milestone: Milestone, people: Iterable[Person], *, achieved: bool
+    milestone: Milestone, people: Iterable[Person], *, achieved: bool, today: date
 ) -> Sequence[Letter]:
     """Tell a company what came of a milestone that it handed in."""
     good = N_("“%(title)s” counts as achieved. Well done.")
     more = N_("We have read “%(title)s” and need more before it counts as achieved.")
     remarks = [N_("What we want to tell you: %(note)s")] if milestone.note else []
-    if not achieved:
+    if not achieved and milestone.due_on >= today:  # it is past once the cohort's last day is
         remarks.append(N_("You have until %(due)s."))
     subject = N_("Achieved: “%(title)s”") if achieved else N_("We ask for more: “%(title)s”")
     words = (subject, (good if achieved else more, *remarks))

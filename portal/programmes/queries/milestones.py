@@ -119,7 +119,9 @@ def milestones_to_miss(*among: ColumnElement[bool], now: datetime) -> Sequence[U
     just_back = exists().where(
         AuditEvent.subject_type == Milestone.__tablename__,
         AuditEvent.subject_id == Milestone.id,
-        AuditEvent.action == CohortAction.MILESTONE_REOPENED.value,
+        AuditEvent.action.in_(
+            (CohortAction.MILESTONE_REOPENED.value, CohortAction.MILESTONE_RETURNED.value)
+        ),
         AuditEvent.at > now - MISSED_AFTER,
     )
     statement = (

@@ -290,7 +290,7 @@ def reinstate_all(
     for event in ended:  # once their milestones are back, too
         if event.subject_type == Participation.__tablename__:
             participation = db.session.get_one(Participation, event.subject_id)
-            milestones.give_time_after_return(participation, actor=actor, now=now)
+            milestones.give_time_after_pause(participation, actor=actor, now=now)
         elif event.subject_type == Call.__tablename__:  # and their applications
             reviewers = reviewers_who_owe(event.subject_id)
             mail.queue_to_notified(*map(review_letters.call_resumed, reviewers))

@@ -59,6 +59,7 @@ OFFERED = Sentence(
     N_("This company has an open offer of a place here. It joins when it accepts the offer.")
 )
 NOT_THAT_DAY = N_("Choose a day from %(day)s, when the cohort began, to today.")
+AFTER_COHORT = N_("The last day of the cohort is %(day)s. Choose no later day.")
 NO_PLACE_KEPT = Sentence(N_("This company has no place on the waiting list to return to."))
 TOO_LATE = Sentence(
     N_("Something has happened in its part since. End the participation without that tick.")
@@ -130,6 +131,8 @@ def check_admission(
         raise Mistake("organisation", THERE_ALREADY)
     if queries.has_open_offer(cohort.id, organisation.id):
         raise Mistake("organisation", OFFERED)
+    if joined_on and cohort.ends_on < joined_on:
+        raise Mistake("joined_on", Sentence(AFTER_COHORT, {"day": cohort.ends_on}))
     if joined_on and not cohort.starts_on <= joined_on <= today(now=now):
         raise Mistake("joined_on", Sentence(NOT_THAT_DAY, {"day": cohort.starts_on}))
 

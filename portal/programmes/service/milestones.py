@@ -241,11 +241,8 @@ def judge(
         else:
             give_time(milestone, now=now)
     record_move(name, milestone, step, note=note, actor=actor, now=now)
-    mail.queue(
-        *letters.milestone_verdict(
-            milestone, people_to_notify(milestone, now=now), achieved=achieved
-        )
-    )
+    people, day = people_to_notify(milestone, now=now), today(now=now)
+    mail.queue(*letters.milestone_verdict(milestone, people, achieved=achieved, today=day))
 
 
 def judge_again(milestone: Milestone, *, actor: Actor, now: datetime) -> None:
@@ -280,8 +277,9 @@ def reopen(milestone: Milestone, *, actor: Actor, now: datetime) -> None:
 
 
 def give_time(milestone: Milestone, *, now: datetime) -> None:
-    """Give a company at least two weeks from today, or it would miss the milestone at once."""
-    milestone.due_on = max(milestone.due_on, today(now=now) + cohort_rules.MORE_TIME)
+    """Give a company two weeks from today, within its cohort: reports count no later day."""
+    until = min(today(now=now) + cohort_rules.MORE_TIME, milestone.participation.cohort.ends_on)
+    milestone.due_on = max(milestone.due_on, until)
     remind_anew(milestone, now=now)
 
 
@@ -351,16 +349,9 @@ def drop_open(
             give_up(milestone, reason, by_language, actor=actor, now=now)
 
 
-def give_time_after_return(participation: Participation, *, actor: Actor, now: datetime) -> None:
-    """Give a company that is back more time within its cohort: reports count no later day."""
-    give_time_after_pause(participation, until=participation.cohort.ends_on, actor=actor, now=now)
-
-
-def give_time_after_pause(
-    participation: Participation, *, until: date = date.max, actor: Actor, now: datetime
-) -> None:
-    """Give a company that goes on again a week for what came due while it was paused or out."""
-    soon = min(today(now=now) + cohort_rules.MILESTONE_NEAR, until)
+def give_time_after_pause(participation: Participation, *, actor: Actor, now: datetime) -> None:
+    """Give a company that goes on a week, within its cohort, for what came due while it was out."""
+    soon = min(today(now=now) + cohort_rules.MILESTONE_NEAR, participation.cohort.ends_on)
     waiting = [each for each in participation.milestones if each.state in cohort_rules.EDITABLE]
     for milestone in waiting:
         if milestone.due_on < today(now=now) <= soon:

@@ -81,7 +81,7 @@ def readmit(
     with calendars_follow(participation.cohort, now=now):
         reinstate_participation(participation, departure, reason=why, actor=actor, now=now)
     bring_back_parts(participation, departure, reason=why, actor=actor, now=now)
-    milestones.give_time_after_return(participation, actor=actor, now=now)
+    milestones.give_time_after_pause(participation, actor=actor, now=now)
     end_waits(participation, waiting, actor=actor, now=now)
 
 

@@ -47,7 +47,7 @@ def open_hours(mentor: Mentor, form: OpenHoursForm) -> ResponseReturnValue:
     first = _("The first is on %(when)s.", when=language.deadline(opened[0]))
     flash(f"{count_text} {first}", "good")
     if left_out:
-        flash(_("Left out because you have other times then: %(number)s.", number=left_out))
+        flash(_("Left out for other times or an absence: %(number)s.", number=left_out))
     own = policy.is_mentor(actor, mentor)
     return redirect(url_for(".week") if own else url_for(".mentor", id=mentor.id))
 

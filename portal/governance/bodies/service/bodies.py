@@ -1,5 +1,6 @@
 """Making, editing and dissolving bodies."""
 
+from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from datetime import datetime
 from uuid import UUID
@@ -40,6 +41,10 @@ from portal.platform.versions import require_version
 RESERVED = frozenset({"meetings", "new", "requests", "resolutions", "seats", "votes"})
 #: Why a seat ended, as its row keeps it.
 DISSOLVED = "dissolved"
+STANDS_IN = N_(
+    "%(name)s stands in for a seat that has ended, and would be a vote too many. End this deputy’s"
+    " seat first."
+)
 TAKEN = N_("So many have a seat with a vote: %(number)s. End some seats first.")
 OVER = Sentence(N_("This one was dissolved."))
 CANCEL_FIRST = N_(
@@ -162,9 +167,7 @@ def edit_body(
     require_one_assembly(terms, but=body)
     require_same_readers(body, terms.kind)
     seats = queries.open_seats(body, now=now)
-    occupied = len([seat for seat in seats if seat.starts_at <= now and rules.takes_room(seat)])
-    if terms.size is not None and terms.size < occupied:
-        raise Mistake("size", Sentence(TAKEN, {"number": occupied}))
+    require_room(body, terms.size, seats, now=now)
     changes_rivals = terms.rivals != body.rivals
     if changes_rivals:
         require_rules_can_change(body, now=now)
@@ -177,6 +180,16 @@ def edit_body(
     if changes_rivals:
         announce_rules(body, [seat for seat in seats if not seat.rules_id], now=now)
     audit.record(BodyAction.EDITED, body, actor=actor, now=now)
+
+
+def require_room(body: Body, size: int | None, seats: Sequence[BodySeat], *, now: datetime) -> None:
+    """Refuse a size that is below the seats taken, or leaves none for a deputy who stands in."""
+    occupied = len([seat for seat in seats if seat.starts_at <= now and rules.takes_room(seat)])
+    if size is not None and size < occupied:
+        raise Mistake("size", Sentence(TAKEN, {"number": occupied}))
+    deputies = rules.deputies_of_nobody(seats, at=now)
+    if deputies and size == occupied and size != body.size:
+        raise Mistake("size", Sentence(STANDS_IN, {"name": deputies[0].person.name}))
 
 
 def announce_rules(body: Body, unaccepted: list[BodySeat], *, now: datetime) -> None:

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, exists, select
+from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import aliased, joinedload
 
 from portal.core.errors import present
@@ -32,7 +32,7 @@ MOST, ALL = 10, 2_000
 #: The same proposal within this time counts as a duplicate submission.
 SENT_AGAIN = timedelta(hours=1)
 COUNTED = (WrittenState.DECIDED, WrittenState.NO_QUORUM)
-Principal, OtherDeputy = aliased(BodySeat), aliased(BodySeat)
+Principal, OwnSeat = aliased(BodySeat), aliased(BodySeat)
 
 
 def procedure(id: UUID, *, actor: Actor) -> WrittenProcedure:
@@ -85,46 +85,47 @@ def procedures(of: Body, *, actor: Actor, most: int = MOST) -> Sequence[WrittenP
     return db.session.scalars(latest.limit(most)).all()
 
 
-def votes_in_writing(*, now: datetime) -> Sequence[ColumnElement[bool]]:
-    """Return what is true of a seat with a vote in writing.
+def select_votes(*among: ColumnElement[bool], now: datetime) -> Select[BodySeat]:
+    """Select those of some seats that have a vote in writing.
 
-    A deputy has one only while their member's seat is over; of several, the one entered first.
+    A deputy has one only while their member's seat is over; of several, whoever was entered in the
+    body first, so that another term does not take it from them.
     """
     member_left = exists().where(Principal.id == BodySeat.deputy_of_id, Principal.ends_at <= now)
-    another_first = exists().where(
-        OtherDeputy.body_id == BodySeat.body_id,
-        OtherDeputy.deputy_of_id == BodySeat.deputy_of_id,
-        OtherDeputy.id < BodySeat.id,
-        OtherDeputy.votes,
-        OtherDeputy.starts_at <= now,
-        OtherDeputy.ends_at.is_(None) | (OtherDeputy.ends_at > now),
+    entered_at = select(func.min(OwnSeat.created_at)).where(
+        OwnSeat.body_id == BodySeat.body_id, OwnSeat.person_id == BodySeat.person_id
     )
-    answers = BodySeat.deputy_of_id.is_(None) | (member_left & ~another_first)
-    return (BodySeat.votes.expression, answers, *seat_counts(now=now))
-
-
-def select_votes(body_id: UUID, *, now: datetime) -> Select[BodySeat]:
-    """Select the seats of a body that have a vote in writing."""
-    return select(BodySeat).where(BodySeat.body_id == body_id, *votes_in_writing(now=now))
+    rank = func.row_number().over(
+        partition_by=func.coalesce(BodySeat.deputy_of_id, BodySeat.id),
+        order_by=(entered_at.scalar_subquery(), BodySeat.person_id),
+    )
+    ranked = (
+        select(BodySeat.id, rank.label("rank"))
+        .where(*among, BodySeat.votes, *seat_counts(now=now))
+        .where(BodySeat.deputy_of_id.is_(None) | member_left)
+        .subquery()
+    )
+    return select(BodySeat).join(ranked, ranked.c.id == BodySeat.id).where(ranked.c.rank == 1)
 
 
 def has_voters(body: Body, *, now: datetime) -> bool:
     """Tell whether anybody could answer a proposal in writing."""
-    return db.session.scalar(select_votes(body.id, now=now).limit(1)) is not None
+    votes = select_votes(BodySeat.body_id == body.id, now=now)
+    return db.session.scalar(votes.limit(1)) is not None
 
 
 def voters(of: WrittenProcedure, *, now: datetime) -> Sequence[BodySeat]:
     """Return the seats that answer a proposal; once it is counted, those that were then."""
     counted_at = of.resolution.created_at if of.resolution else now
     last_moment = of.closes_at - timedelta.resolution  # terms may end just when it closes
-    rows = select_votes(of.body_id, now=min(counted_at, last_moment))
+    among = [BodySeat.body_id == of.body_id]
     if of.state is WrittenState.OPEN:
-        in_time = BodySeat.rules_accepted_at < of.closes_at
-        rows = rows.where(in_time | ~BodySeat.body.has(Body.rivals))
+        among.append((BodySeat.rules_accepted_at < of.closes_at) | ~BodySeat.body.has(Body.rivals))
+    elif of.state in COUNTED:  # versions that did not write the seats down asked no deputy
+        among.append(BodySeat.deputy_of_id.is_(None))
+    rows = select_votes(*among, now=min(counted_at, last_moment))
     if (ids := counted_seats(of)) is not None:
         rows = select(BodySeat).where(BodySeat.id.in_(ids))
-    elif of.state in COUNTED:  # by a version that asked no deputy
-        rows = rows.where(BodySeat.deputy_of_id.is_(None))
     seats = db.session.scalars(rows.options(joinedload(BodySeat.person))).all()
     return sorted(seats, key=lambda seat: seat.person.name_key)
 

@@ -168,7 +168,7 @@ def edit(
     changed = (words.proposal, words.purpose) != (item.proposal, item.purpose) or paper is not None
     if decides:
         require_time(item.meeting, now=now)
-    if was_to_decide and words.proposal != item.proposal and has_begun(item.meeting, now=now):
+    if item.proposal and words.proposal != item.proposal and has_begun(item.meeting, now=now):
         raise Mistake("proposal", PROPOSAL_STAYS)
     for name, value in asdict(words).items():
         setattr(item, name, value)

@@ -126,5 +126,6 @@ def test_a_proposal_is_not_reworded_once_the_meeting_has_begun(browser, meeting,
     other = {"proposal": "The board sells the house."}
     page = browser.fill("governance.edit_item", other, id=item.id, expect=422)
     assert "the proposal stays as people read it" in page.text
-    browser.fill("governance.edit_item", {"title": "The loan"}, id=item.id)
+    browser.fill("governance.edit_item", {"title": "The loan", "purpose": "discuss"}, id=item.id)
+    browser.fill("governance.edit_item", other, id=item.id, expect=422)
     assert (item.title, item.proposal) == ("The loan", "The board borrows a million.")

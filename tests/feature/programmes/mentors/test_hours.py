@@ -46,7 +46,7 @@ def test_a_mentor_opens_several_hours_each_week_by_the_clock(browser, session, m
     page = browser.fill("mentors.open_hours", HOURS, id=mentor.id, expect=422)
     assert "You have other times then, or are away." in page.text
     browser.fill("mentors.open_hours", HOURS | {"last": "17:00"}, id=mentor.id)
-    assert "Left out because you have other times then: 3." in browser.get("mentors.week").text
+    assert "Left out for other times or an absence: 3." in browser.get("mentors.week").text
     assert len(sessions(session)) == 11
     browser.press("mentors.week", "Take all back")
     assert {each.state for each in sessions(session)} == {SessionState.CANCELLED}
