@@ -1,10 +1,9 @@
 """What is asked about aid: what was given, what is taken back, who controls whom."""
 
 import re
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from datetime import date
-from operator import attrgetter
 from typing import Any, ClassVar, Self
 
 from flask import request
@@ -17,19 +16,13 @@ from wtforms.validators import InputRequired, Optional, Regexp, ValidationError
 from portal.aid.pasted_lines import (
     LARGEST_SUM,
     LONGEST_TEXT,
-    MOST,
-    TOO_MANY,
-    UNCONFIRMED,
-    PastedGrant,
-    WrongLine,
-    read_lines,
 )
-from portal.aid.queries import accounts, doubles, ledger
+from portal.aid.queries import accounts, ledger
 from portal.aid.queries.accounts import SchemeRoom
 from portal.aid.queries.ledger import taken_back
 from portal.aid.rate_fields import RateOfThatDay
+from portal.aid.rules import years_before
 from portal.core.amounts import named_currencies, without_euro
-from portal.core.dates import DAY_FIRST, MONTH_FIRST
 from portal.core.errors import Clash, Mistake, Refused
 from portal.core.wording import N_, Bilingual, Money, Sentence
 from portal.models import AidEntry, AidNotice, AidScheme, Organisation, Participation
@@ -37,7 +30,6 @@ from portal.platform.auth.who import request_time
 from portal.platform.cluster import aid_years, today
 from portal.platform.exchange_rates import EURO, KRONER, rate_on
 from portal.platform.language import day, localized_text, money, translate_sentence
-from portal.platform.tokens import digest
 from portal.web.forms.choices import distinct_names
 from portal.web.forms.fields import (
     Between,
@@ -57,6 +49,7 @@ ROOM = N_("%(scheme)s: room for %(left)s")
 NAME_THE_LAW = InputRequired(_("Name the law or the regulation."))
 WORDS = MaxLength(LONGEST_TEXT)
 REASON = [InputRequired(_("Write why.")), MaxLength(1000)]
+LONG_BEFORE = N_("That is over a year before the cohort began, on %(day)s. Check the year.")
 
 
 class Sum(KronerField):
@@ -275,6 +268,13 @@ class FormerPlaceForm(EarlierAidForm, ForPlaceForm):
             form.place.data, form.granted_on.data = str(place.id), place.joined_on
         return form
 
+    def validate_granted_on(self, field: DayField) -> None:
+        """Refuse a mistyped year: the worth would count in no report and under no ceiling."""
+        place = self.chosen_place
+        begins = place and min(place.joined_on, place.cohort.starts_on)
+        if begins and field.data and field.data < years_before(begins, 1):
+            raise ValidationError(translate_sentence(Sentence(LONG_BEFORE, {"day": begins})))
+
     def refuse(self, refusal: Mistake | Clash) -> None:
         """Offer the box for another grant where the ledger has this sum already."""
         super().refuse(refusal)
@@ -285,90 +285,6 @@ class DeclaredAidForm(EarlierAidForm):
     """Aid from others, as the company declares it."""
 
     grantor = Trimmed(_("Who gave it?"), [InputRequired(_("Write who gave it.")), WORDS])
-
-
-class EarlierListForm(Form):
-    """Earlier aid of many companies, pasted from a spreadsheet."""
-
-    scheme = SelectField(_("Legal basis"), [InputRequired(_("Choose a legal basis."))])
-    lines = Prose(
-        _("The lines"),
-        [InputRequired(_("Paste at least one line."))],
-        description=_(
-            "Copy six columns from your spreadsheet: company, day, sum, currency, who gave it,"
-            " what for. Leave “who gave it” empty where it was we ourselves. Leave out aid that"
-            " came with a place in a cohort here: enter that on the company’s account, with its"
-            " place."
-        ),
-        render_kw={"rows": 12},
-    )
-    days = SelectField(
-        _("Days in this list"),
-        default="",
-        choices=[
-            SelectChoice("", _("Choose")),
-            SelectChoice(DAY_FIRST, _("Day first: 03/04/2026 is in April")),
-            SelectChoice(MONTH_FIRST, _("Month first: 03/04/2026 is in March")),
-        ],
-    )
-    unconfirmed = SeenFingerprint()
-    grants: Sequence[PastedGrant] = ()
-    unclear: Sequence[WrongLine] = ()
-
-    @classmethod
-    def about(cls, *_subjects: object) -> Self:
-        """Offer the legal bases that there are."""
-        form = cls()
-        form.scheme.choices = scheme_choices()
-        return form
-
-    def validate_lines(self, field: Field) -> None:
-        """Read the lines, and say of each that cannot be entered why."""
-        if (field.data or "").count("\n") >= MOST:
-            raise ValidationError(translate_sentence(Sentence(TOO_MANY, {"most": MOST})))
-        self.grants, wrong = read_lines(field.data or "", self.days.data or "")
-        self.unclear = [each for each in wrong if each.name == "two_days"]
-        wrong = [each for each in wrong if each not in self.unclear]
-        for scheme in ledger.all_schemes():
-            if scheme.key == self.scheme.data:
-                new = ledger.not_entered(self.grants, scheme)
-                wrong = [*wrong, *without_rate(new), *counted_twice(new)]
-        if wrong:
-            field.errors = [
-                translate_sentence(each.reason) for each in sorted(wrong, key=attrgetter("line"))
-            ]
-        elif not self.grants and not self.unclear:
-            raise ValidationError(str(_("There is no grant in these lines. Each has six cells.")))
-
-    def validate_unconfirmed(self, field: SeenFingerprint) -> None:
-        """Name once the companies that staff have not checked: no line leaves the ledger again."""
-        companies = {each.organisation for each in self.grants}
-        names = ", ".join(sorted(each.display_name for each in companies if not each.confirmed_at))
-        field.current = digest(names)
-        if names and field.data != field.current:
-            raise ValidationError(translate_sentence(Sentence(UNCONFIRMED, {"names": names})))
-
-    def validate_days(self, _field: Field) -> None:
-        """Ask for the date format of the list where no line shows it."""
-        if self.unclear:
-            question = _("Say how days are written in this list.")
-            raise ValidationError(f"{translate_sentence(self.unclear[0].reason)} {question}")
-
-
-def counted_twice(grants: Sequence[PastedGrant]) -> Iterator[WrongLine]:
-    """Yield the lines that are in the ledger as the worth of a place."""
-    for each in doubles.entered_with_place(grants):
-        yield WrongLine(each.line, "place", each.granted_on)
-
-
-def without_rate(grants: Sequence[PastedGrant]) -> Iterator[WrongLine]:
-    """Yield the lines whose day has no rate of exchange."""
-    for each in grants:
-        try:
-            if each.currency != EURO:
-                rate_on(EURO, each.granted_on)
-        except Refused:
-            yield WrongLine(each.line, "rate", each.granted_on)
 
 
 #: A code of NACE, with the digits that Norway adds.

@@ -13,7 +13,6 @@ from portal.aid import policy
 from portal.aid.forms import (
     DeclaredAidForm,
     EarlierAidForm,
-    EarlierListForm,
     EditSchemeForm,
     FormerPlaceForm,
     GrantForm,
@@ -24,6 +23,7 @@ from portal.aid.forms import (
     RegisteredForm,
     TakeBackForm,
 )
+from portal.aid.list_form import EarlierListForm
 from portal.aid.notices import write_notice, write_rate_of
 from portal.aid.pasted_lines import LONGEST_TEXT, SHORTENED
 from portal.aid.queries import accounts, doubles, rates, waiting
@@ -168,8 +168,15 @@ def warn_if_settled(place: Participation | None) -> None:
 def declare(organisation: Organisation, form: DeclaredAidForm) -> ResponseReturnValue:
     """Declare what an organisation was given by others."""
     if not form.accepted:
-        since = queries.first_day_counted(queries.all_schemes(), on=today(now=request_time()))
-        return form.page("aid/declare.html", organisation=organisation, counts_from=since)
+        day = today(now=request_time())
+        return form.page(
+            "aid/declare.html",
+            organisation=organisation,
+            counts_from=queries.first_day_counted(queries.all_schemes(), on=day),
+            linked=queries.names_beside(
+                organisation, queries.counted_with(organisation.id, on=day)
+            ),
+        )
     enter(organisation, form, declared=True)
     flash(_("Thank you. It counts from now on."))
     return back_to(organisation)

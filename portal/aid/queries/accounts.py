@@ -215,8 +215,7 @@ def has_line(which: ColumnElement[bool]) -> ColumnElement[bool]:
 def has_no_aid() -> ColumnElement[bool]:
     """Select places that are signed for, and of which the ledger does not say their worth.
 
-    A worth that was entered and taken back in full was a mistake, and says nothing. A signed
-    agreement that lists what the place brings says its worth, also where none of that is aid.
+    A signed agreement that lists what the place brings says its worth, also if none of it is aid.
     """
     by_offer = select(Offer.agreement_id).where(
         Offer.application_id == Participation.application_id, Offer.state == OfferState.ACCEPTED
@@ -226,10 +225,14 @@ def has_no_aid() -> ColumnElement[bool]:
         Agreement.id.in_(by_offer.correlate(Participation)),
     )
     is_listed = exists().where(signed, cast(Agreement.support, String) != "[]")
+    return ~has_known_worth() & ~is_listed.correlate(Participation) & ~awaits_signature()
+
+
+def has_known_worth() -> ColumnElement[bool]:
+    """Select places whose worth the ledger says; one entered and taken back in full was a slip."""
     is_ours = AidEntry.kind.in_(ledger.OUR_GRANTS)
     stands = or_(AidEntry.cents == 0, is_ours & (ledger.left_of(AidEntry.cents) > 0))
-    is_known = has_line(or_(AidEntry.kind == AidKind.GRANTED, stands))
-    return ~is_known & ~is_listed.correlate(Participation) & ~awaits_signature()
+    return has_line(or_(AidEntry.kind == AidKind.GRANTED, stands))
 
 
 def places_without_worth(*, today: date) -> Select[UUID]:

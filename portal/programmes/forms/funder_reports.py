@@ -7,7 +7,7 @@ from flask_babel import lazy_gettext as _
 from wtforms import BooleanField
 from wtforms.validators import InputRequired, NumberRange
 
-from portal.aid.forms import Sum
+from portal.aid.forms import Sum, not_in_future
 from portal.core.wording import N_, Sentence
 from portal.models import BudgetLine, Programme
 from portal.platform import language
@@ -100,7 +100,7 @@ class ExpenseForm(BlankForm):
     year: int
 
     text = Trimmed(_("What was paid?"), TITLE)
-    spent_on = DayField(_("When?"), [InputRequired(_("Choose a day."))])
+    spent_on = DayField(_("When?"), [InputRequired(_("Choose a day.")), not_in_future])
     amount = PaidSum(
         _("How much, in kroner?"),
         [InputRequired(_("Write an amount."))],

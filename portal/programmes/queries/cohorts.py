@@ -9,6 +9,7 @@ from sqlalchemy import ColumnElement, Row, and_, case, exists, func, or_, select
 from sqlalchemy.orm import joinedload, raiseload
 from sqlalchemy.orm.interfaces import ORMOption
 
+from portal.aid.queries.accounts import has_known_worth
 from portal.core.errors import present
 from portal.extensions import db
 from portal.models import (
@@ -316,17 +317,12 @@ def nothing_to_sign(cohort: Cohort, *which: ColumnElement[bool]) -> Sequence[Par
     signed = exists().where(
         Offer.application_id == Participation.application_id, Offer.state == OfferState.ACCEPTED
     )
-    entered = exists().where(
-        AidEntry.about_type == Participation.__tablename__,
-        AidEntry.about_id == Participation.id,
-        AidEntry.grantor == "",
-    )
     statement = select(Participation).where(
         Participation.cohort_id == cohort.id,
         Participation.state.in_(PRESENT),
         Participation.agreement_id.is_(None),
         ~signed,
-        ~entered,
+        ~has_known_worth(),
         *which,
     )
     return db.session.scalars(statement).all()

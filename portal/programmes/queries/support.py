@@ -187,14 +187,27 @@ def unused_aid(participation_id: UUID, *, actor: Actor) -> UnusedAid:
     present(place.left_on)
     lines, agreed, entries = place_lines(place), agreed_lines(place), entries_about(place)
     uses = [use for kind in COUNTED if (use := use_of(place, kind, agreed, entries=entries)).lines]
-    used, grants = worth_of_use(place, lines, uses), []
-    for entry, cents, amount in grants_about(place):
+    used, granted, grants = worth_of_use(place, lines, uses), grants_about(place), []
+    rates = package_rates(lines, granted)
+    for entry, cents, amount in granted:
         share, key = share_of_days(place), (entry.scheme.key, part_of(entry))
-        if amount > 0 and entry.currency == KRONER and key in used:
-            drawn = min(used[key], amount)
-            used[key], share = used[key] - drawn, drawn / amount
+        worth = amount if entry.currency == KRONER else cents * rates.get(key, 0)
+        if worth > 0 and key in used:
+            drawn = min(used[key], worth)
+            used[key], share = used[key] - drawn, drawn / worth
         grants.append(UnusedGrant(entry=entry, left=cents, unused=round(cents * (1 - share))))
     return UnusedAid(participation=place, grants=grants, uses=uses)
+
+
+def package_rates(
+    lines: Sequence[SupportLine], grants: Sequence[tuple[AidEntry, int, int]]
+) -> dict[tuple[str, str | None], float]:
+    """Return by legal basis how many øre of a package stand for a cent that was entered for it."""
+    cents: Counter[tuple[str, str | None]] = Counter()
+    for entry, left, _amount in grants:
+        cents[entry.scheme.key, part_of(entry)] += left
+    worth = value_by_scheme(lines).items()
+    return {(key, None): ore / cents[key, None] for key, ore in worth if cents[key, None]}
 
 
 def still_taken_back(place: Participation) -> Sequence[tuple[AidEntry, int]]:
@@ -204,24 +217,32 @@ def still_taken_back(place: Participation) -> Sequence[tuple[AidEntry, int]]:
         return []
     entries, lines = entries_about(place), []
     later = [entry for entry in entries if entry.created_at > settled_at]
-    anew, corrected = sum_outside_package(later), corrected_parts(later)
+    anew, corrected = sum_own_lines(later), corrected_parts(later)
     for back in entries:
         if (back.scheme_id, part_of(back)) in corrected:
             continue
         if back.kind is AidKind.REVERSED and back.created_at == settled_at:
-            covered = min(max(anew[back.scheme_id, back.currency], 0), -back.amount)
-            anew[back.scheme_id, back.currency] -= covered
+            key = back.scheme_id, part_of(back), back.currency
+            covered = min(max(anew[key], 0), -back.amount)
+            anew[key] -= covered
             lines.append((back, -back.amount - covered))
     return [(back, amount) for back, amount in lines if amount > 0]
 
 
-def sum_outside_package(entries: Sequence[AidEntry]) -> Counter[tuple[UUID, str]]:
-    """Add up our lines that name no part, by scheme and in each currency, since rates change."""
-    sums: Counter[tuple[UUID, str]] = Counter()
-    for entry in entries:
-        if part_of(entry) is None and not entry.grantor:
-            sums[entry.scheme_id, EURO] += entry.cents
-            sums[entry.scheme_id, KRONER] += entry.amount if entry.currency == KRONER else 0
+def has_entered_worth(place: Participation) -> bool:
+    """Tell whether aid stands in the ledger for a place as a whole, or would after its return."""
+    standing = [entry for entry, cents, _amount in grants_about(place) if cents > 0]
+    returning = [entry for entry, _amount in still_taken_back(place)]
+    return any(part_of(entry) is None for entry in (*standing, *returning))
+
+
+def sum_own_lines(entries: Sequence[AidEntry]) -> Counter[tuple[UUID, str | None, str]]:
+    """Add up our lines by scheme and part, and in each currency, since rates change."""
+    sums: Counter[tuple[UUID, str | None, str]] = Counter()
+    for entry in (each for each in entries if not each.grantor):
+        key = entry.scheme_id, part_of(entry)
+        sums[*key, EURO] += entry.cents
+        sums[*key, KRONER] += entry.amount if entry.currency == KRONER else 0
     return sums
 
 
@@ -309,6 +330,13 @@ def held_hours(place: Participation) -> int:
         ~DISPUTED,  # no aid is granted for an hour of which one side says that it was not held
     )
     return ceil(int(db.session.scalar(minutes) or 0) / 60)
+
+
+def has_unsettled_hours(place: Participation, *, now: datetime) -> bool:
+    """Tell whether a company had a time with a mentor that is not reported yet, or is disputed."""
+    is_unreported = (MentorSession.state == SessionState.BOOKED) & (MentorSession.starts_at <= now)
+    hours = exists().where(MentorSession.participation_id == place.id, is_unreported | DISPUTED)
+    return bool(db.session.scalar(select(hours)))
 
 
 def brings_desk(place: Participation) -> bool:

@@ -39,7 +39,13 @@ from portal.programmes.mails.cohorts import signature_notice
 from portal.programmes.queries.cohorts import company_to_notify, nothing_to_sign
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.programmes import responsible_staff
-from portal.programmes.queries.support import PlaceUse, UnusedAid, still_taken_back, unused_aid
+from portal.programmes.queries.support import (
+    PlaceUse,
+    UnusedAid,
+    has_entered_worth,
+    still_taken_back,
+    unused_aid,
+)
 from portal.programmes.rules.cohorts import not_in_cohort, without_signature
 from portal.programmes.rules.support import SupportKind, share_out, support_lines, value_by_scheme
 
@@ -298,9 +304,11 @@ def bring_back(participation: Participation, *, actor: Actor, now: datetime) -> 
     """Let a company that did not leave after all have its aid again. Raises Refused.
 
     What was taken back as not used is granted again, and what it is still to sign for is held.
+    Where staff entered the worth of the place meanwhile, a signature would grant it a second time.
     """
     if participation.agreement is not None and participation.signed_at is None:
-        participation.agreement = latest_agreement(participation.cohort_id)
+        is_entered = has_entered_worth(participation)
+        participation.agreement = None if is_entered else latest_agreement(participation.cohort_id)
         hold_until_signed(participation, now=now)
     for back, amount in still_taken_back(participation):
         value = AidValue.of(amount, back.currency, on=today(now=now))

@@ -73,7 +73,9 @@ def settle_aid(unused: UnusedAid, form: UnusedAidForm) -> ResponseReturnValue:
         flash(_("Noted. What is taken back frees the company’s room."))
         return redirect(url_for(".participation", id=unused.participation.id))
     closed = service.why_settled(unused.participation)
-    return form.page("programmes/support/settle.html", unused=unused, closed=closed)
+    unsettled = support_queries.has_unsettled_hours(unused.participation, now=request_time())
+    page = "programmes/support/settle.html"
+    return form.page(page, unused=unused, closed=closed, has_unsettled_hours=unsettled)
 
 
 @bp.route("/manage/participations/<uuid:id>/hours", methods=["GET", "POST"])
