@@ -15,11 +15,11 @@ from wtforms.validators import DataRequired, InputRequired, Optional
 from portal.core.addresses import email_address
 from portal.governance.bodies import policy
 from portal.governance.bodies.queries import seats as queries
-from portal.governance.bodies.rules import DAY, OF_ASSEMBLY, SeatPeriod, last_day_of_term
+from portal.governance.bodies.rules import OF_ASSEMBLY, SeatPeriod, last_day_of_term
 from portal.governance.bodies.service.bodies import BodyTerms
 from portal.governance.bodies.service.competition import standing_rules
 from portal.governance.bodies.service.seats import SeatTerms
-from portal.governance.bodies.service.successions import following_seats
+from portal.governance.bodies.service.successions import following_seats, last_day_of_successor
 from portal.models import (
     Body,
     BodyJoining,
@@ -212,13 +212,7 @@ class SuccessorForm(InvitationFields):
         first = today()
         if seat.ends_at and seat.ends_at > request_time():
             first = language.day_of(seat.ends_at, language.zone())
-        last = last_day_of_term(seat.body, first)
-        if seat.awaits_successor:
-            rest = last_day_of_term(seat.body, language.day_of(seat.starts_at, language.zone()))
-            if seat.planned_end:  # the midnight after its last day
-                rest = language.day_of(seat.planned_end, language.zone()) - DAY
-            last = rest if rest and rest > first else last
-        form = cls(data={"starts_on": first, "ends_on": last})
+        form = cls(data={"starts_on": first, "ends_on": last_day_of_successor(seat, first)})
         if not policy.appoints(current_actor(), seat.body):
             del form.organisation
         return form
@@ -252,6 +246,18 @@ class NextTermForm(SuccessorForm):
         form = super().about(*subjects)
         form.seat = subjects[0]
         return form
+
+    def read(self) -> None:
+        """Ask for the address that belongs to another name: the holder would get the term."""
+        super().read()
+        is_another = (
+            self.name.data and self.name.data.casefold() != self.seat.person.name.casefold()
+        )
+        if self.accepted and is_another and not self.email.data:
+            self.email.errors = [
+                gettext("Write the address of %(name)s, too.", name=self.name.data)
+            ]
+            self.accepted = False
 
     def invitee(self) -> InvitedPerson:
         """Return who gets the seat."""

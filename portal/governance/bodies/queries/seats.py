@@ -13,11 +13,18 @@ from portal.models import (
     Actor,
     Body,
     BodyKind,
+    BodyMeeting,
+    BodyMeetingState,
     BodySeat,
+    MeetingAttendance,
     Person,
     PersonState,
+    Presence,
     SeatRequest,
     SeatRole,
+    WrittenAnswer,
+    WrittenProcedure,
+    WrittenState,
     seat_counts,
 )
 from portal.models.members.people import is_notified
@@ -123,3 +130,17 @@ def seats_of_people(ids: Collection[UUID], *, actor: Actor, now: datetime) -> Se
     whole = query.options(joinedload(BodySeat.body), joinedload(BodySeat.organisation))
     seats = db.session.scalars(whole.order_by(BodySeat.starts_at.desc(), BodySeat.id))
     return sorted(seats, key=lambda each: each.body_id in actor.body_ids)
+
+
+def was_used(seat: BodySeat) -> bool:
+    """Tell whether somebody came to a meeting or voted with a seat."""
+    came = exists().where(
+        MeetingAttendance.seat_id == seat.id,
+        MeetingAttendance.presence == Presence.PRESENT,
+        MeetingAttendance.meeting.has(BodyMeeting.state != BodyMeetingState.CANCELLED),
+    )
+    voted = exists().where(
+        WrittenAnswer.seat_id == seat.id,
+        WrittenAnswer.procedure.has(WrittenProcedure.state != WrittenState.CANCELLED),
+    )
+    return bool(db.session.scalar(select(came | voted)))

@@ -35,7 +35,9 @@ from portal.governance.bodies.service.successions import (
     is_alike,
     predecessors,
     require_one_successor,
+    require_rest_of_term,
     require_still_member,
+    require_used_term_kept,
     require_vote_kept,
     seat_at,
     stop_waiting,
@@ -328,8 +330,10 @@ def hand_on(
     person = newcomers.find_or_make(invited, now=now)
     if not policy.appoints(actor, seat.body):
         require_own_successor(person, seat, now=now)
+        require_rest_of_term(seat, days, now=now)
     term = rules.term_between(days, zone=language.zone(), now=now)
     require_one_successor(seat, person, term)
+    require_used_term_kept(seat, person, term)
     require_vote_kept(seat, person, term)
     require_seats_kept(seat.body, person, term, handed_on=seat, now=now)
     was_open = not is_past(seat, now=now)

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from itertools import chain
 from uuid import UUID
 
@@ -14,8 +14,17 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.audit_actions import BodyAction
 from portal.governance.bodies.queries.electorate import is_former_member
-from portal.governance.bodies.queries.seats import not_over
-from portal.governance.bodies.rules import DAY, SINGLE, Term, is_full, is_past, takes_room
+from portal.governance.bodies.queries.seats import not_over, was_used
+from portal.governance.bodies.rules import (
+    DAY,
+    SINGLE,
+    SeatPeriod,
+    Term,
+    is_full,
+    is_past,
+    last_day_of_term,
+    takes_room,
+)
 from portal.models import (
     AgendaItem,
     AuditEvent,
@@ -27,6 +36,7 @@ from portal.models import (
     Presence,
     Resolution,
 )
+from portal.platform.cluster import today
 
 #: Why a seat ended, as its row keeps it.
 HANDED_ON, LEFT = "handed_on", "left"
@@ -38,6 +48,9 @@ GOES_TO_ANOTHER = N_(
 )
 NO_MEMBER_ANY_MORE = Sentence(N_("Your membership has ended. Our office sees to a successor."))
 VOTED_THAT_DAY = N_("%(name)s had a vote at a meeting on this day. Choose the day after.")
+USED_SINCE = N_("%(name)s got this seat only on %(day)s, and has used it. Choose a later day.")
+HELD_UNTIL = N_("%(name)s had this seat until %(day)s. Choose no earlier day.")
+TERM_ENDS = N_("The term ends on %(day)s. Choose that day or an earlier one.")
 
 
 #: By the id of a seat, those that the audit says were vacated for it.
@@ -144,6 +157,31 @@ def require_still_member(seat: BodySeat, *, now: datetime) -> None:
     """Refuse that an organisation whose membership is over names a successor."""
     if is_former_member(seat.organisation_id, now=now):
         raise Refused(NO_MEMBER_ANY_MORE)
+
+
+def last_day_of_successor(seat: BodySeat, first: date) -> date | None:
+    """Return when a successor's term ends: who follows somebody that left has the rest of it."""
+    rest = last_day_of_term(seat.body, today(now=seat.starts_at))
+    if seat.planned_end:  # the midnight after its last day
+        rest = today(now=seat.planned_end) - DAY
+    has_rest = seat.awaits_successor and rest and rest > first
+    return rest if has_rest else last_day_of_term(seat.body, first)
+
+
+def require_rest_of_term(seat: BodySeat, days: SeatPeriod, *, now: datetime) -> None:
+    """Let an organisation fill its seat only since it is empty, and no longer than its term."""
+    left_on, last = today(now=seat.ends_at or now), last_day_of_successor(seat, today(now=now))
+    if days.first and days.first < min(left_on, today(now=now)):
+        raise Mistake("starts_on", Sentence(HELD_UNTIL, {"name": seat.person.name, "day": left_on}))
+    if last and (days.last is None or days.last > last):
+        raise Mistake("ends_on", Sentence(TERM_ENDS, {"day": last}))
+
+
+def require_used_term_kept(seat: BodySeat, person: Person, term: Term) -> None:
+    """Refuse a successor from before a used seat began: a mistyped year would strike it out."""
+    first = today(now=seat.starts_at)
+    if person.id != seat.person_id and today(now=term.starts_at) < first and was_used(seat):
+        raise Mistake("starts_on", Sentence(USED_SINCE, {"name": seat.person.name, "day": first}))
 
 
 def require_one_successor(seat: BodySeat, person: Person, term: Term) -> None:

@@ -2,26 +2,17 @@
 
 from datetime import datetime
 
-from sqlalchemy import exists, select
-
 from portal.core.errors import NotAllowed, Refused
 from portal.core.wording import N_, Sentence
-from portal.extensions import db
 from portal.governance.bodies import policy
 from portal.governance.bodies.audit_actions import BodyAction
+from portal.governance.bodies.queries.seats import was_used
 from portal.governance.bodies.rules import is_past
 from portal.governance.bodies.service import seats
 from portal.governance.bodies.service.bodies import AWAITS_COUNT, awaits_count
 from portal.models import (
     Actor,
-    BodyMeeting,
-    BodyMeetingState,
     BodySeat,
-    MeetingAttendance,
-    Presence,
-    WrittenAnswer,
-    WrittenProcedure,
-    WrittenState,
 )
 
 NOT_OVER = Sentence(N_("This seat has not ended. End it first."))
@@ -44,17 +35,3 @@ def strike_out(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
     seat.awaits_successor = False
     seats.close(seat, seats.ENDED, actor=actor, now=seat.starts_at)
     seats.record(BodyAction.STRUCK_OUT, seat, actor=actor, now=now)
-
-
-def was_used(seat: BodySeat) -> bool:
-    """Tell whether somebody came to a meeting or voted with a seat."""
-    came = exists().where(
-        MeetingAttendance.seat_id == seat.id,
-        MeetingAttendance.presence == Presence.PRESENT,
-        MeetingAttendance.meeting.has(BodyMeeting.state != BodyMeetingState.CANCELLED),
-    )
-    voted = exists().where(
-        WrittenAnswer.seat_id == seat.id,
-        WrittenAnswer.procedure.has(WrittenProcedure.state != WrittenState.CANCELLED),
-    )
-    return bool(db.session.scalar(select(came | voted)))

@@ -158,6 +158,8 @@ def schedule(ballot: Ballot, *, seen: str | None = None, actor: Actor, now: date
     step = BALLOT.make("schedule", ballot, actor=actor, now=now)
     audit.record(BallotAction.SCHEDULED, ballot, actor=actor, now=now, about=About(step=step))
     if ballot.closes_at > now:
+        if not ballot.secret:  # nobody could vote before, and its protocol says since when they can
+            ballot.opens_at = max(ballot.opens_at, now)
         write_ahead(ballot, now=now)
     note_times(ballot, now=now)
 

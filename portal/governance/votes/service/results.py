@@ -9,7 +9,7 @@ from portal.core.errors import Clash, Mistake, NotAllowed, Refused, present
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.audit_actions import BodyAction
-from portal.governance.bodies.queries.seats import open_seats
+from portal.governance.bodies.queries.seats import LEADING, open_seats
 from portal.governance.bodies.rules import (
     SINGLE,
     SeatPeriod,
@@ -363,7 +363,8 @@ def role_and_organisation(
     option: BallotOption, held: Sequence[BodySeat], *, now: datetime
 ) -> tuple[SeatRole, UUID | None]:
     """Return as what and for whom a winner sits, given the seats that they held."""
-    role, stood_for = SeatRole.MEMBER, option.organisation
+    leading = (each.role for each in held if each.role in LEADING and not each.deputy_of_id)
+    role, stood_for = next(leading, SeatRole.MEMBER), option.organisation
     organisation_id = (stood_for.merged_into_id or stood_for.id) if stood_for else None
     person_id = present(option.person_id)
     if (

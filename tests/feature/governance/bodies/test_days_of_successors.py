@@ -1,0 +1,64 @@
+"""A successor takes neither the days of whoever sat before, nor more than the seat's term."""
+
+from datetime import timedelta
+
+import pytest
+
+from portal.models import BodyMeetingState
+from tests.factories.base import days
+from tests.factories.members import today
+from tests.feature.governance.bodies.conftest import GROUP, seats
+
+
+def day(number):
+    return str(today() + timedelta(days=number))
+
+
+def refused_fields(page):
+    return [each["name"] for each in page.select("[aria-invalid=true]")]
+
+
+@pytest.mark.parametrize(
+    ("answers", "field"),
+    [
+        ({"starts_on": -4}, "starts_on"),
+        ({"ends_on": None}, "ends_on"),
+        ({"ends_on": 99}, "ends_on"),
+    ],
+)
+def test_an_organisation_fills_its_seat_for_the_rest_of_the_term(
+    browser, session, make, answers, field
+):
+    firm = make.voting_member()
+    head = make.colleague(firm)
+    empty = make.BodySeat(
+        body=make.Body(term_months=12, **GROUP), organisation=firm, starts_at=days(-200),
+        ends_at=days(-2), planned_end=days(20), awaits_successor=True,
+    )  # fmt: skip
+    browser.sign_in(head)
+    wrong = {name: day(number) if number else "" for name, number in answers.items()}
+    own = {"email": head.email}
+    page = browser.fill("governance.hand_on_seat", own | wrong, id=empty.id, expect=422)
+    assert refused_fields(page) == [field]
+    browser.fill("governance.hand_on_seat", own | {"starts_on": day(-1)}, id=empty.id)
+    [seat] = seats(session, person_id=head.id)
+    assert days(19) < seat.ends_at < days(21)
+
+
+@pytest.mark.parametrize("came", [True, False])
+def test_a_mistyped_year_strikes_out_no_term_that_was_used(office, make, came):
+    seat = make.BodySeat(starts_at=days(-300), person__name="Ada Old")
+    meeting = make.BodyMeeting(body=seat.body, starts_at=days(-5), state=BodyMeetingState.HELD)
+    if came:
+        make.MeetingAttendance(meeting=meeting, seat=seat)
+    answers = {"email": make.Person().email, "starts_on": day(-365)}
+    page = office.fill("governance.hand_on_seat", answers, id=seat.id, expect=422 if came else 302)
+    assert ("Ada Old got this seat only on" in page.text) is came
+
+
+def test_another_name_without_an_address_is_no_new_term_of_the_holder(office, session, make):
+    seat = make.BodySeat(ends_at=days(20), person__name="Ada Old")
+    page = office.fill("governance.hand_on_seat", {"name": "Bo New"}, id=seat.id, expect=422)
+    assert refused_fields(page) == ["email"]
+    office.fill("governance.hand_on_seat", {"name": "ada old"}, id=seat.id)
+    assert len(seats(session, person_id=seat.person_id)) == 2
