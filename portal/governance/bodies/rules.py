@@ -138,14 +138,6 @@ def is_full(body: Body, seats: Iterable[BodySeat], *, at: datetime) -> bool:
     return body.size is not None and taken >= body.size
 
 
-def seat_that_fills(body: Body, new: BodySeat, *, beside: Sequence[BodySeat]) -> BodySeat | None:
-    """Return the seat with which a body becomes full: a new one, or one that begins during it."""
-    later = [seat for seat in beside if takes_room(seat) and is_held(new, at=seat.starts_at)]
-    in_order = sorted([new, *later], key=lambda seat: seat.starts_at)
-    full = (seat for seat in in_order if is_full(body, (new, *beside), at=seat.starts_at))
-    return next(full, None)
-
-
 def deputies_of_nobody(seats: Sequence[BodySeat], *, at: datetime) -> Sequence[BodySeat]:
     """Return the deputies with a vote whose member's seat is over at a moment."""
     lasting = {seat.id for seat in seats if seat.ends_at is None or seat.ends_at > at}

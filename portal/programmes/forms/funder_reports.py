@@ -100,7 +100,7 @@ class ExpenseForm(BlankForm):
     year: int
 
     text = Trimmed(_("What was paid?"), TITLE)
-    spent_on = DayField(_("When?"), [InputRequired(_("Choose a day.")), not_in_future])
+    spent_on = DayField(_("When?"), [InputRequired(_("Choose a day."))])
     amount = PaidSum(
         _("How much, in kroner?"),
         [InputRequired(_("Write an amount."))],
@@ -115,6 +115,11 @@ class ExpenseForm(BlankForm):
         form = super().about(*subjects, **kwargs)
         form.year = subjects[0].year
         return form
+
+    def validate_spent_on(self, field: DayField) -> None:
+        """Refuse a payment to come. A minus may correct one on its day, whichever that is."""
+        if (self.amount.data or 0) >= 0:
+            not_in_future(self, field)
 
     @property
     def is_of_another_year(self) -> bool:

@@ -7,13 +7,14 @@ from datetime import datetime
 from math import ceil
 from uuid import UUID
 
-from sqlalchemy import Select, String, cast, exists, func, select
+from sqlalchemy import ColumnElement, Select, String, cast, exists, func, select
 
 from portal.aid.queries.ledger import (
     OUR_GRANTS,
     counted_with,
     entries_about,
     grants_about,
+    left_of,
     schemes,
     without_history,
 )
@@ -26,6 +27,7 @@ from portal.models import (
     AidEntry,
     AidHistory,
     AidKind,
+    AidScheme,
     AnySelect,
     Cohort,
     MentorSession,
@@ -187,9 +189,8 @@ def unused_aid(participation_id: UUID, *, actor: Actor) -> UnusedAid:
     present(place.left_on)
     lines, agreed, entries = place_lines(place), agreed_lines(place), entries_about(place)
     uses = [use for kind in COUNTED if (use := use_of(place, kind, agreed, entries=entries)).lines]
-    used, granted, grants = worth_of_use(place, lines, uses), grants_about(place), []
-    rates = package_rates(lines, granted)
-    for entry, cents, amount in granted:
+    used, rates, grants = worth_of_use(place, lines, uses), package_rates(lines, entries), []
+    for entry, cents, amount in grants_about(place):
         share, key = share_of_days(place), (entry.scheme.key, part_of(entry))
         worth = amount if entry.currency == KRONER else cents * rates.get(key, 0)
         if worth > 0 and key in used:
@@ -200,14 +201,15 @@ def unused_aid(participation_id: UUID, *, actor: Actor) -> UnusedAid:
 
 
 def package_rates(
-    lines: Sequence[SupportLine], grants: Sequence[tuple[AidEntry, int, int]]
+    lines: Sequence[SupportLine], entries: Sequence[AidEntry]
 ) -> dict[tuple[str, str | None], float]:
-    """Return by legal basis how many øre of a package stand for a cent that was entered for it."""
-    cents: Counter[tuple[str, str | None]] = Counter()
-    for entry, left, _amount in grants:
-        cents[entry.scheme.key, part_of(entry)] += left
-    worth = value_by_scheme(lines).items()
-    return {(key, None): ore / cents[key, None] for key, ore in worth if cents[key, None]}
+    """Return by legal basis how many øre of a package stand for a cent of its latest worth."""
+    worth = value_by_scheme(lines)
+    return {
+        (entry.scheme.key, None): worth.get(entry.scheme.key, 0) / entry.cents
+        for entry in entries
+        if entry.kind is AidKind.EARLIER and entry.cents and part_of(entry) is None
+    }
 
 
 def still_taken_back(place: Participation) -> Sequence[tuple[AidEntry, int]]:
@@ -229,11 +231,13 @@ def still_taken_back(place: Participation) -> Sequence[tuple[AidEntry, int]]:
     return [(back, amount) for back, amount in lines if amount > 0]
 
 
-def has_entered_worth(place: Participation) -> bool:
-    """Tell whether aid stands in the ledger for a place as a whole, or would after its return."""
-    standing = [entry for entry, cents, _amount in grants_about(place) if cents > 0]
-    returning = [entry for entry, _amount in still_taken_back(place)]
-    return any(part_of(entry) is None for entry in (*standing, *returning))
+def has_entered_worth(place: Participation) -> ColumnElement[bool]:
+    """Return what is true of a legal basis on which aid stands for a place as a whole."""
+    return exists().where(
+        AidEntry.about_type == Participation.__tablename__, AidEntry.about_id == place.id,
+        AidEntry.about_part.is_(None), AidEntry.scheme_id == AidScheme.id,
+        AidEntry.kind.in_(OUR_GRANTS), left_of(AidEntry.cents) > 0,
+    )  # fmt: skip
 
 
 def sum_own_lines(entries: Sequence[AidEntry]) -> Counter[tuple[UUID, str | None, str]]:

@@ -78,13 +78,19 @@ class UnfitOffers:
     waiting: Collection[UUID] = ()
 
 
-def worth_by_scheme(agreement: Agreement) -> Mapping[AidScheme, int]:
-    """Return what a place is worth on each legal basis, in øre."""
+def worth_by_scheme(agreement: Agreement, about: Row | None = None) -> Mapping[AidScheme, int]:
+    """Return what a place is worth on each legal basis, in øre.
+
+    Where that is `about` a place, bases are left out on which staff have entered its worth: a
+    company that comes back and signs would get it a second time.
+    """
     worth = value_by_scheme(support_lines(agreement.support))
     if not worth:
         return {}
-    schemes = {scheme.key: scheme for scheme in aid_queries.schemes(including=worth)}
-    return {schemes[key]: amount for key, amount in worth.items()}
+    not_entered = [~has_entered_worth(about)] if isinstance(about, Participation) else []
+    found = aid_queries.all_schemes(AidScheme.key.in_(worth), *not_entered)
+    schemes = {scheme.key: scheme for scheme in found}
+    return {schemes[key]: amount for key, amount in worth.items() if key in schemes}
 
 
 def convert_to_euro(
@@ -117,7 +123,7 @@ def hold_room(
     agreement: Agreement, company: Organisation, *, about: Row, known: bool = True, now: datetime
 ) -> None:
     """Hold room for the aid of a place. Raises Refused where it does not fit."""
-    for scheme, value in convert_to_euro(worth_by_scheme(agreement), now=now).items():
+    for scheme, value in convert_to_euro(worth_by_scheme(agreement, about), now=now).items():
         ledger.hold_aid(company, scheme, value, about=about, needs_history=known, now=now)
 
 
@@ -132,7 +138,7 @@ def why_unfit(
 ) -> Sentence | None:
     """Say why the aid of a place cannot be given today: the rate may have changed since."""
     try:
-        if values := convert_to_euro(worth_by_scheme(agreement), now=now):
+        if values := convert_to_euro(worth_by_scheme(agreement, about), now=now):
             ceilings.require_room(company, values, about=about, now=now)
     except Refused as refusal:
         return refusal.reason
@@ -212,7 +218,8 @@ def grant(
 ) -> None:
     """Grant what a signed agreement brings."""
     purpose = Bilingual.of(participation.cohort, "name")
-    for scheme, value in convert_to_euro(worth_by_scheme(agreement), now=now).items():
+    worth = worth_by_scheme(agreement, participation)
+    for scheme, value in convert_to_euro(worth, now=now).items():
         words = AidWords(scheme=scheme, purpose=purpose)
         organisation = participation.organisation
         ledger.grant(organisation, value, words, about=participation, actor=actor, now=now)
@@ -304,12 +311,7 @@ def bring_back(participation: Participation, *, actor: Actor, now: datetime) -> 
     """Let a company that did not leave after all have its aid again. Raises Refused.
 
     What was taken back as not used is granted again, and what it is still to sign for is held.
-    Where staff entered the worth of the place meanwhile, a signature would grant it a second time.
     """
-    if participation.agreement is not None and participation.signed_at is None:
-        is_entered = has_entered_worth(participation)
-        participation.agreement = None if is_entered else latest_agreement(participation.cohort_id)
-        hold_until_signed(participation, now=now)
     for back, amount in still_taken_back(participation):
         value = AidValue.of(amount, back.currency, on=today(now=now))
         words = AidWords(
@@ -318,6 +320,9 @@ def bring_back(participation: Participation, *, actor: Actor, now: datetime) -> 
         company = participation.organisation
         ledger.grant(company, value, words, about=participation, actor=actor, now=now)
     participation.aid_settled_at = None
+    if participation.agreement is not None and participation.signed_at is None:
+        participation.agreement = latest_agreement(participation.cohort_id)
+        hold_until_signed(participation, now=now)
 
 
 def catch_up_agreement(place: Participation, *, since: datetime, now: datetime) -> None:
@@ -343,7 +348,7 @@ def replace_agreement(place: Participation, agreement: Agreement, *, now: dateti
 def hold_at_last_rate(place: Participation, agreement: Agreement, *, now: datetime) -> None:
     """Hold room for a changed package, also in a week without a rate: signing values it anew."""
     last = next((rate for rate in latest_rates() if rate.currency == EURO), None)
-    for scheme, amount in worth_by_scheme(agreement).items():
+    for scheme, amount in worth_by_scheme(agreement, place).items():
         value = AidValue.at_rate(amount, KRONER, last or euro_rate(today(now=now)))
         ledger.hold_aid(
             place.organisation, scheme, value, about=place, needs_history=False, now=now

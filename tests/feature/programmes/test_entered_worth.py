@@ -7,6 +7,7 @@ from sqlalchemy import select
 
 from portal.models import (
     AidEntry,
+    AidHold,
     BudgetLine,
     CohortState,
     Organisation,
@@ -65,9 +66,62 @@ def test_a_worth_that_was_entered_is_not_granted_again_by_a_signature(
     else:
         browser.sign_in(make.staff("programmes"))
         browser.fill("programmes.reopen_cohort", WHY | DECLARED, id=early.cohort_id)
-    browser.sign_in(head)
-    assert "Sign the agreement" not in browser.get("programmes.participation", id=early.id).text
+    assert session.scalars(select(AidHold)).all() == []
+    sign(browser, head, early)
     assert kroner(session) == 34_500
+
+
+def leave_and_return(browser, early, on, amount):
+    on(LEAVES, 11.5)
+    browser.fill("programmes.end_participation", WHY, id=early.id)
+    enter(browser, early, amount, currency="NOK")
+    on(RETURNS, 11.5)
+    browser.send("programmes.readmit", WHY | DECLARED, id=early.id)
+    assert early.left_on is None
+
+
+def test_a_second_leaving_is_settled_by_use(browser, make, early, on):
+    write_agreement(browser, early)
+    make.MentorSession(participation=early, state=SessionState.HELD, minutes=20 * 60)
+    browser.fill("programmes.note_desk", {"months": "1"}, id=early.id)
+    leave_and_return(browser, early, on, "34500")
+    browser.fill("programmes.end_participation", WHY, id=early.id)
+    assert browser.get("programmes.settle_aid", id=early.id).select_one("#amount")["value"] == "900"
+
+
+def test_the_other_legal_basis_is_not_lost(browser, session, make, early, head, on):
+    make.AidScheme(key="advice28")
+    browser.fill("programmes.write_agreement", {"text_en": "We help."}, id=early.cohort_id)
+    package = PACKAGE | {"lines-0-scheme": "advice28"}
+    browser.fill("programmes.write_package", package, id=early.cohort_id)
+    leave_and_return(browser, early, on, "11500")  # the desk
+    sign(browser, head, early)
+    assert kroner(session) == 34_500
+
+
+def test_a_slip_found_after_the_return_is_made_good_by_signing(browser, session, early, head, on):
+    write_agreement(browser, early)
+    leave_and_return(browser, early, on, "999")
+    browser.fill("aid.take_back", WHY, id=session.scalar(select(AidEntry.id)))
+    sign(browser, head, early)
+    assert kroner(session) == 34_500
+
+
+@pytest.mark.parametrize("worth", [("34500", "NOK", "10350"), ("3000", "EUR", "900")])
+def test_what_was_taken_back_on_the_account_is_not_proposed_again(
+    browser, session, make, place, head, on, worth
+):
+    sign(browser, head, place)
+    on(LEAVES, 11.5)
+    browser.send("programmes.move_participation", id=place.id, move="begin")
+    browser.fill("aid.take_back", WHY, id=session.scalar(select(AidEntry.id)))
+    enter(browser, place, worth[0], currency=worth[1])
+    make.MentorSession(participation=place, state=SessionState.HELD, minutes=20 * 60)
+    browser.fill("programmes.note_desk", {"months": "1"}, id=place.id)
+    entered = session.scalar(select(AidEntry.id).filter_by(kind="earlier"))
+    browser.fill("aid.take_back", WHY | {"amount": worth[2]}, id=entered)  # it gave up the desk
+    browser.fill("programmes.leave_cohort", WHY, id=place.id)
+    assert browser.get("programmes.settle_aid", id=place.id).select_one("#amount")["value"] == "0"
 
 
 def test_a_worth_that_was_a_mistake_leaves_the_agreement_to_be_signed(browser, session, early):
@@ -145,3 +199,4 @@ def test_a_payment_to_come_is_not_entered_as_spent(browser, session, make, on):
     paid = {"text": "Rent", "spent_on": "2026-10-02", "amount": "40000"}
     page = browser.fill("programmes.expenses", paid, id=line.id, expect=422)
     assert "Choose a day that is not to come." in page.text
+    browser.fill("programmes.expenses", paid | {"amount": "-40000"}, id=line.id)

@@ -63,10 +63,19 @@ def take_over_deputies(
     body: Body, new: BodySeat, *, beside: Sequence[BodySeat], now: datetime
 ) -> None:
     """Give whoever fills a body the deputies of its ended seats: each would be a vote too many."""
-    if rules.takes_room(new) and (last := rules.seat_that_fills(body, new, beside=beside)):
-        for deputy in rules.deputies_of_nobody(beside, at=last.starts_at):
+    if rules.takes_room(new) and rules.is_full(body, (new, *beside), at=new.starts_at):
+        for deputy in rules.deputies_of_nobody(beside, at=new.starts_at):
             if not is_past(deputy, now=now):
-                stand_in_for(last, deputy, now=now)
+                stand_in_for(new, deputy, now=now)
+
+
+def take_over_later(new: BodySeat, *, now: datetime) -> None:
+    """Do the same for seats that begin during a new one, once that has the deputies it keeps."""
+    seats = queries.open_seats(new.body, now=now)
+    for later in sorted(seats, key=lambda seat: seat.starts_at):
+        if later.starts_at > now and later is not new and rules.is_held(new, at=later.starts_at):
+            others = [seat for seat in seats if seat is not later]
+            take_over_deputies(new.body, later, beside=others, now=now)
 
 
 def carry_deputies(seat: BodySeat, following: BodySeat, *, now: datetime) -> None:

@@ -25,6 +25,7 @@ from portal.governance.bodies.service.deputies import (
     follow_principal,
     seats_with_deputies,
     take_over_deputies,
+    take_over_later,
 )
 from portal.governance.bodies.service.own_seats import require_seats_kept
 from portal.governance.bodies.service.successions import (
@@ -34,11 +35,9 @@ from portal.governance.bodies.service.successions import (
     dropped_successors,
     is_alike,
     predecessors,
-    require_one_successor,
+    require_possible_term,
     require_rest_of_term,
     require_still_member,
-    require_used_term_kept,
-    require_vote_kept,
     seat_at,
     stop_waiting,
 )
@@ -123,6 +122,7 @@ def appoint(
     seat = give_seat(body, person, terms, actor=actor, now=now)
     for earlier in (*mine, *seats_with_deputies(seat)):
         carry_over(earlier, seat, now=now)
+    take_over_later(seat, now=now)
     answer_request(seat, actor=actor, now=now)
     announce(seat, now=now)
     record(BodyAction.APPOINTED, seat, follows=mine, actor=actor, now=now)
@@ -332,9 +332,7 @@ def hand_on(
         require_own_successor(person, seat, now=now)
         require_rest_of_term(seat, days, now=now)
     term = rules.term_between(days, zone=language.zone(), now=now)
-    require_one_successor(seat, person, term)
-    require_used_term_kept(seat, person, term)
-    require_vote_kept(seat, person, term)
+    require_possible_term(seat, person, term)
     require_seats_kept(seat.body, person, term, handed_on=seat, now=now)
     was_open = not is_past(seat, now=now)
     vacate(seat, days, actor=actor, now=now)
@@ -352,6 +350,7 @@ def hand_on(
         raise Mistake("email", OWN_DEPUTY)
     for earlier in (*dropped_successors(seat, now=now), seat, *others):
         carry_over(earlier, following, now=now)
+    take_over_later(following, now=now)
     answer_request(following, actor=actor, now=now)
     announce(following, now=now)
     record(BodyAction.HANDED_ON, following, follows=(seat, *others), actor=actor, now=now)

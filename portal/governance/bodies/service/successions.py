@@ -49,7 +49,7 @@ GOES_TO_ANOTHER = N_(
 NO_MEMBER_ANY_MORE = Sentence(N_("Your membership has ended. Our office sees to a successor."))
 VOTED_THAT_DAY = N_("%(name)s had a vote at a meeting on this day. Choose the day after.")
 USED_SINCE = N_("%(name)s got this seat only on %(day)s, and has used it. Choose a later day.")
-HELD_UNTIL = N_("%(name)s had this seat until %(day)s. Choose no earlier day.")
+PAST = Sentence(N_("Choose a day that is not past."))
 TERM_ENDS = N_("The term ends on %(day)s. Choose that day or an earlier one.")
 
 
@@ -169,12 +169,19 @@ def last_day_of_successor(seat: BodySeat, first: date) -> date | None:
 
 
 def require_rest_of_term(seat: BodySeat, days: SeatPeriod, *, now: datetime) -> None:
-    """Let an organisation fill its seat only since it is empty, and no longer than its term."""
-    left_on, last = today(now=seat.ends_at or now), last_day_of_successor(seat, today(now=now))
-    if days.first and days.first < min(left_on, today(now=now)):
-        raise Mistake("starts_on", Sentence(HELD_UNTIL, {"name": seat.person.name, "day": left_on}))
+    """Let an organisation fill its seat for the rest of its term; a past day changes quorums."""
+    if days.first and days.first < today(now=now):
+        raise Mistake("starts_on", PAST)
+    last = last_day_of_successor(seat, today(now=now))
     if last and (days.last is None or days.last > last):
         raise Mistake("ends_on", Sentence(TERM_ENDS, {"day": last}))
+
+
+def require_possible_term(seat: BodySeat, person: Person, term: Term) -> None:
+    """Refuse days for a successor that are another successor's, or that the holder has used."""
+    require_one_successor(seat, person, term)
+    require_used_term_kept(seat, person, term)
+    require_vote_kept(seat, person, term)
 
 
 def require_used_term_kept(seat: BodySeat, person: Person, term: Term) -> None:

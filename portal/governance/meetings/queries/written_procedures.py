@@ -88,12 +88,14 @@ def procedures(of: Body, *, actor: Actor, most: int = MOST) -> Sequence[WrittenP
 def select_votes(*among: ColumnElement[bool], now: datetime) -> Select[BodySeat]:
     """Select those of some seats that have a vote in writing.
 
-    A deputy has one only while their member's seat is over; of several, whoever was entered in the
-    body first, so that another term does not take it from them.
+    A deputy has one only while their member's seat is over; of several, whoever was entered as a
+    deputy first, so that another term does not take it from them.
     """
     member_left = exists().where(Principal.id == BodySeat.deputy_of_id, Principal.ends_at <= now)
     entered_at = select(func.min(OwnSeat.created_at)).where(
-        OwnSeat.body_id == BodySeat.body_id, OwnSeat.person_id == BodySeat.person_id
+        OwnSeat.body_id == BodySeat.body_id,
+        OwnSeat.person_id == BodySeat.person_id,
+        OwnSeat.deputy_of_id.is_not(None),
     )
     rank = func.row_number().over(
         partition_by=func.coalesce(BodySeat.deputy_of_id, BodySeat.id),

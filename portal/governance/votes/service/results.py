@@ -13,13 +13,14 @@ from portal.governance.bodies.queries.seats import LEADING, open_seats
 from portal.governance.bodies.rules import (
     SINGLE,
     SeatPeriod,
+    first_moment,
     last_day_of_term,
     takes_room,
     term_between,
 )
 from portal.governance.bodies.service import seats
 from portal.governance.bodies.service.bodies import require_present
-from portal.governance.bodies.service.deputies import seats_with_deputies
+from portal.governance.bodies.service.deputies import seats_with_deputies, take_over_later
 from portal.governance.meetings.service.resolutions import (
     choose_replaced,
     next_number,
@@ -340,7 +341,9 @@ def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datet
     first, person = language.day_of(now, language.zone()), present(option.person)
     require_present(body)  # locked before its seats, as by whoever ends one
     current_seats = queries.live_seats(body.id, person.id, now=now)
-    run_out = queries.seats_run_out(body.id, person.id, since=option.ballot.opens_at, now=now)
+    ballot = option.ballot  # one that is announced late opens long after its record day
+    since = min(ballot.opens_at, first_moment(ballot.record_on, zone=language.zone()))
+    run_out = queries.seats_run_out(body.id, person.id, since=since, now=now)
     role, organisation_id = role_and_organisation(option, current_seats or run_out, now=now)
     for earlier in current_seats:
         if takes_room(earlier):
@@ -354,6 +357,7 @@ def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datet
     seat = seats.give_seat(body, person, terms, actor=actor, now=now)
     for earlier in (*current_seats, *seats_with_deputies(seat)):
         seats.carry_over(earlier, seat, now=now)
+    take_over_later(seat, now=now)
     seats.answer_request(seat, actor=actor, now=now)
     seats.record(BodyAction.APPOINTED, seat, follows=current_seats, actor=actor, now=now)
     return seat

@@ -21,7 +21,7 @@ def refused_fields(page):
 @pytest.mark.parametrize(
     ("answers", "field"),
     [
-        ({"starts_on": -4}, "starts_on"),
+        ({"starts_on": -1}, "starts_on"),
         ({"ends_on": None}, "ends_on"),
         ({"ends_on": 99}, "ends_on"),
     ],
@@ -40,7 +40,7 @@ def test_an_organisation_fills_its_seat_for_the_rest_of_the_term(
     own = {"email": head.email}
     page = browser.fill("governance.hand_on_seat", own | wrong, id=empty.id, expect=422)
     assert refused_fields(page) == [field]
-    browser.fill("governance.hand_on_seat", own | {"starts_on": day(-1)}, id=empty.id)
+    browser.fill("governance.hand_on_seat", own, id=empty.id)
     [seat] = seats(session, person_id=head.id)
     assert days(19) < seat.ends_at < days(21)
 
@@ -62,3 +62,16 @@ def test_another_name_without_an_address_is_no_new_term_of_the_holder(office, se
     assert refused_fields(page) == ["email"]
     office.fill("governance.hand_on_seat", {"name": "ada old"}, id=seat.id)
     assert len(seats(session, person_id=seat.person_id)) == 2
+
+
+@pytest.mark.parametrize("who", ["same", "another"])
+def test_a_deputy_stays_with_a_seat_that_is_handed_on(office, session, make, who):
+    board = make.Body(size=2, term_months=24)
+    per = make.BodySeat(body=board, starts_at=days(-300), ends_at=days(10), person__name="Per")
+    liv = make.BodySeat(body=board, starts_at=days(-300), deputy_of=per).person
+    make.BodySeat(body=board, starts_at=days(40), person__name="Ola")  # fills an empty seat later
+    answers = {} if who == "same" else {"email": make.Person(name="Eva").email}
+    office.fill("governance.hand_on_seat", answers, id=per.id)
+    session.expire_all()
+    names = [each.deputy_of.person.name for each in seats(session, person_id=liv.id)]
+    assert sorted(names) == sorted(["Per", "Per" if who == "same" else "Eva"])

@@ -188,3 +188,14 @@ def test_a_body_is_not_made_so_small_that_a_deputy_is_a_vote_too_many(browser, t
     page = browser.fill("governance.edit_body", {"size": "1"}, slug="styret", expect=422)
     assert "stands in for a seat that has ended" in page.text
     browser.fill("governance.edit_body", {"size": "4"}, slug="styret")
+
+
+def test_the_deputy_entered_first_answers_though_the_other_sat_there_long_ago(
+    browser, make, board, kari, elect
+):
+    tor = elect("Tor Vik", starts_at=days(-900), ends_at=days(-500), created_at=days(-900)).person
+    per = elect("Per Dahl")
+    elect("Liv Aas", deputy_of=per, created_at=days(-50))
+    make.BodySeat(body=board, person=tor, deputy_of=per, created_at=days(-5))
+    leave(browser, per)
+    assert "Liv Aas" in names(browser, kari, make.WrittenProcedure(body=board, closes_at=days(3)))

@@ -33,3 +33,26 @@ def test_a_secretary_without_a_vote_who_is_elected_stays_secretary(
     ballot.opens_at, ballot.closes_at = days(-8), days(-1)
     certify(browser, make, ballot)
     assert session.scalars(select(BodySeat).filter_by(person=ada, votes=True)).one().role == then
+
+
+def test_a_chair_stays_chair_when_the_election_was_announced_late(browser, session, make, at):
+    member, board = make.voting_member(), make.Body(slug="board", term_months=24)
+    voter = make.colleague(member)
+    ada = make.BodySeat(
+        body=board, role=SeatRole.CHAIR, starts_at=days(-700), ends_at=days(-1)
+    ).person
+    ballot = make.Ballot(
+        kind="election", seats=1, seats_body=board, state=BallotState.DRAFT, title_nb="Valg",
+        text_en="Elect", text_nb="Velg",
+        opens_at=days(-2), closes_at=days(5), record_on=days(-3).date(),
+    )  # fmt: skip
+    option = make.BallotOption(person=ada, ballot=ballot, answer="candidate")
+    browser.sign_in(make.staff("membership"))
+    make.BallotOption(ballot=ballot, answer="abstain", position=100)
+    browser.send("governance.schedule_ballot", id=ballot.id)
+    browser.sign_in(voter)
+    browser.fill("governance.cast_vote", {"chosen": str(option.id)}, id=ballot.id, slug=member.slug)
+    at(days(6))
+    certify(browser, make, ballot)
+    new = select(BodySeat).filter_by(person=ada).order_by(BodySeat.starts_at.desc())
+    assert [each.role for each in session.scalars(new)] == ["chair", "chair"]
