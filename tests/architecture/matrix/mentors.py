@@ -1,6 +1,7 @@
 """Mentors: the pool, the companies that they follow, and their hours."""
 
 from tests.architecture.matrix import To
+from tests.factories.base import days
 
 # The columns are those of `programmes`. The foreign administrator is the mentor of the company that
 # the others belong to, and sees nothing else of it. The insider reads here what the company reads.
@@ -58,7 +59,8 @@ POST mentors.plan_agreed              - oo >>> > >ooo> >
 MENTOR, PAIR = {"id": "{mentor}"}, {"id": "{mentoring}"}
 FREE, BOOKED = {"id": "{free_hour}"}, {"id": "{booked_hour}"}
 PROFILE = {"hours_a_month": "4", "skills": "export", "presentation": "Sold two companies."}
-WHEN = {"starts_at": "2040-01-01T10:00", "minutes": "60", "place": "Room 2"}
+WHEN = {"starts_at": f"{days(200):%Y-%m-%d}T10:00", "minutes": "60", "place": "Room 2"}
+AWAY = {"away_from": f"{days(230):%Y-%m-%d}", "away_until": f"{days(260):%Y-%m-%d}"}
 TERMS = {"goal": "A customer abroad", "hours": "2", "beyond": "y"}
 
 WAYS = {
@@ -67,7 +69,7 @@ WAYS = {
     "mentors.accept": To(values=MENTOR, body=PROFILE | {"confidential": "y"}),
     "mentors.decline": To(values=MENTOR),
     "mentors.edit": To(values=MENTOR, body=PROFILE),
-    "mentors.away": To(values=MENTOR, body={"away_from": "2040-02-01", "away_until": "2040-03-01"}),
+    "mentors.away": To(values=MENTOR, body=AWAY),
     "mentors.end": To(values={"id": "{free_mentor}"}),
     "mentors.remove_free": To(values=MENTOR),
     "mentors.open_hours": To(
