@@ -245,6 +245,13 @@ class EarlierAidForm(AidForm):
     grantor = Trimmed(
         _("Who gave it?"), [WORDS], description=_("Leave it empty if it was we ourselves.")
     )
+    is_another = BooleanField(_("This is another grant of the same sum"))
+    may_be_double = False
+
+    def refuse(self, refusal: Mistake | Clash) -> None:
+        """Offer the box for another grant where the ledger has this sum already."""
+        super().refuse(refusal)
+        self.may_be_double = isinstance(refusal, Mistake) and refusal.field == "amount"
 
 
 class FormerPlaceForm(EarlierAidForm, ForPlaceForm):
@@ -255,8 +262,6 @@ class FormerPlaceForm(EarlierAidForm, ForPlaceForm):
         _("How much?"), [InputRequired(_("Write an amount.")), above_zero_without_place],
         description=_("Write 0 if the place was no aid."),
     )  # fmt: skip
-    is_another = BooleanField(_("This is another grant of the same sum"))
-    may_be_double = False
 
     @classmethod
     def about(cls, *subjects: Any) -> Self:
@@ -274,11 +279,6 @@ class FormerPlaceForm(EarlierAidForm, ForPlaceForm):
         begins = place and min(place.joined_on, place.cohort.starts_on)
         if begins and field.data and field.data < years_before(begins, 1):
             raise ValidationError(translate_sentence(Sentence(LONG_BEFORE, {"day": begins})))
-
-    def refuse(self, refusal: Mistake | Clash) -> None:
-        """Offer the box for another grant where the ledger has this sum already."""
-        super().refuse(refusal)
-        self.may_be_double = isinstance(refusal, Mistake) and refusal.field == "amount"
 
 
 class DeclaredAidForm(EarlierAidForm):

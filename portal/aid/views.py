@@ -202,7 +202,7 @@ def enter(
     )  # fmt: skip
     ledger.enter(
         organisation, value, words, granted_on=day, declared=declared, about=about,
-        is_another=form.data.get("is_another", False), actor=current_actor(), now=request_time(),
+        is_another=form.is_another.data, actor=current_actor(), now=request_time(),
     )  # fmt: skip
 
 

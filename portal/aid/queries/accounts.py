@@ -240,6 +240,7 @@ def places_without_worth(*, today: date) -> Select[UUID]:
 
     Whoever came by an offer signed that; whoever was taken in has an agreement of its own.
     Whoever began, and finished or left without signing it, had the place all the same.
+    Where staff entered a worth, the company may have been given no agreement to sign.
     A cohort is left out once its aid counts on no legal basis.
     """
     recent = select(Cohort.id).where(Cohort.ends_on >= years_before(today, aid_years()))
@@ -247,8 +248,9 @@ def places_without_worth(*, today: date) -> Select[UUID]:
     signed = or_(by_offer, Participation.signed_at.is_not(None))
     is_over = Participation.left_on.is_not(None)
     took_part = and_(Participation.agreement_id.is_not(None), is_over, ~never_began())
+    was_valued = Participation.agreement_id.is_(None) & has_line(AidEntry.kind == AidKind.EARLIER)
     query = select(Participation.id).where(Participation.cohort_id.in_(recent))
-    return query.where(signed | took_part, has_no_aid())
+    return query.where(signed | took_part | was_valued, has_no_aid())
 
 
 def places_to_value(*, today: date) -> Sequence[ResultRow]:

@@ -1,6 +1,7 @@
-"""Our own grants that may be one: a line of a pasted list, and the worth of a place."""
+"""Grants that may be one: a pasted line and a place's worth, or what two people declared."""
 
 from collections.abc import Collection, Sequence
+from datetime import date
 from uuid import UUID
 
 from sqlalchemy import select
@@ -28,6 +29,21 @@ def entered_without_place(organisation_id: UUID, amount: int, currency: str) -> 
     )
     newest = same.add_columns(AidEntry.purpose).order_by(AidEntry.granted_on.desc(), AidEntry.id)
     return db.session.execute(newest.limit(1)).first()
+
+
+def declared_already(
+    organisation_id: UUID, amount: int, currency: str, *, on: date
+) -> AidEntry | None:
+    """Return aid from others of just this sum and day, in whatever words and on whatever basis."""
+    same = join_organisation(select(AidEntry)).where(
+        Organisation.id == organisation_id,
+        AidEntry.kind == AidKind.DECLARED,
+        AidEntry.granted_on == on,
+        AidEntry.amount == amount,
+        AidEntry.currency == currency,
+        left_of(AidEntry.cents) > 0,
+    )
+    return db.session.scalar(same.order_by(AidEntry.id).limit(1))
 
 
 def entered_with_place(grants: Sequence[PastedGrant]) -> Sequence[PastedGrant]:

@@ -61,6 +61,10 @@ SAME_SUM = N_(
     "This sum is on the account already, without a place: “%(purpose)s” of %(day)s. If it is the"
     " same aid, take that line back first. If not, tick the box."
 )
+SAME_OF_OTHERS = N_(
+    "This sum and day are on the account already: “%(purpose)s” from %(grantor)s. If it is the same"
+    " aid, there is nothing to add. If not, tick the box."
+)
 SAME = Sentence(
     N_("Just that is entered already: the same sum, for the same thing and day. If it was given"
        " once more, write what is different.")
@@ -176,8 +180,8 @@ def enter(
 ) -> AidEntry:
     """Enter what was given before today: by us, or by others as the company declares.
 
-    It was given already, so nothing is refused for want of room. With `is_another`, a place may
-    be worth a sum that is on the account already.
+    It was given already, so nothing is refused for want of room. With `is_another`, a place or
+    aid from others may be worth a sum that is on the account already.
     """
     lock_by_name(EARLIER_AID)
     if isinstance(about, Participation):
@@ -193,6 +197,8 @@ def enter(
         if is_our_aid and not any(left for _entry, left, _amount in queries.grants_about(about)):
             about.aid_settled_at = None  # what was settled was a worth that is gone
     require_new(organisation, value, words, granted_on=granted_on)
+    if words.key and declared and not is_another:
+        require_not_declared(organisation, value, granted_on=granted_on)
     kind = AidKind.DECLARED if declared else AidKind.EARLIER
     entry = write(
         organisation, value, words, kind=kind, granted_on=granted_on, about=about, actor=actor,
@@ -375,6 +381,14 @@ def require_not_pasted(organisation: Organisation, value: AidValue) -> None:
     if same := doubles.entered_without_place(organisation.id, value.amount, value.currency):
         values = {"purpose": same.purpose, "day": same.granted_on}
         raise Mistake("amount", Sentence(SAME_SUM, values))
+
+
+def require_not_declared(organisation: Organisation, value: AidValue, *, granted_on: date) -> None:
+    """Refuse aid from others that may be entered already: staff and company word it differently."""
+    same = doubles.declared_already(organisation.id, value.amount, value.currency, on=granted_on)
+    if same:
+        values = {"purpose": same.purpose, "grantor": same.grantor}
+        raise Mistake("amount", Sentence(SAME_OF_OTHERS, values))
 
 
 def require_new(

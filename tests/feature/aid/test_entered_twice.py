@@ -5,6 +5,7 @@ from sqlalchemy import func, select
 
 from portal.models import AidEntry
 from tests.factories.base import days
+from tests.support.browser import filled_in
 
 pytestmark = pytest.mark.both_databases
 DAY = days(-200).date()
@@ -83,3 +84,44 @@ def test_a_line_with_another_day_than_its_place_is_warned_of(browser, place):
     assert not warns(browser)
     paste(browser)
     assert warns(browser)
+
+
+OF_OTHERS = {
+    "scheme": "small", "grantor": "Innovation Norway", "purpose": "Start-up grant",
+    "amount": "5000", "currency": "EUR", "granted_on": str(DAY),
+}  # fmt: skip
+IN_NORWEGIAN = OF_OTHERS | {"grantor": "Innovasjon Norge", "purpose": "Oppstartstilskudd"}
+
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_aid_from_others_that_the_other_side_entered_is_asked_about(
+    browser, session, make, place, order
+):
+    head, staff = make.colleague(place.organisation), make.staff("programmes")
+    sides = [(staff, "aid.enter_earlier"), (head, "aid.declare")]
+    (first, first_form), (second, second_form) = sides[::order]
+    browser.sign_in(first)
+    browser.fill(first_form, OF_OTHERS, slug="fjordlyd")
+    browser.sign_in(second)
+    page = browser.fill(second_form, IN_NORWEGIAN, slug="fjordlyd", expect=422)
+    assert "“Start-up grant” from Innovation Norway" in page.select_one("#amount-error").text
+    assert page.select("#is_another")
+    assert total(session) == 5000
+    again = filled_in(page.main.form) | {"is_another": "y"}
+    browser.send(second_form, again, slug="fjordlyd")
+    assert total(session) == 10_000
+
+
+@pytest.mark.parametrize("other", [{"amount": "4000"}, {"granted_on": str(days(-9).date())}])
+def test_aid_from_others_of_another_sum_or_day_is_not_asked_about(browser, make, place, other):
+    browser.fill("aid.enter_earlier", OF_OTHERS, slug="fjordlyd")
+    browser.sign_in(make.colleague(place.organisation))
+    browser.fill("aid.declare", IN_NORWEGIAN | other, slug="fjordlyd", expect=302)
+
+
+def test_aid_from_others_that_was_taken_back_can_be_declared(browser, session, make, place):
+    browser.fill("aid.enter_earlier", OF_OTHERS, slug="fjordlyd")
+    browser.fill("aid.take_back", {"reason": "A slip."}, id=session.scalar(select(AidEntry.id)))
+    browser.sign_in(make.colleague(place.organisation))
+    browser.fill("aid.declare", IN_NORWEGIAN, slug="fjordlyd")
+    assert total(session) == 5000

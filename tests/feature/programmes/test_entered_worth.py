@@ -200,3 +200,14 @@ def test_a_payment_to_come_is_not_entered_as_spent(browser, session, make, on):
     page = browser.fill("programmes.expenses", paid, id=line.id, expect=422)
     assert "Choose a day that is not to come." in page.text
     browser.fill("programmes.expenses", paid | {"amount": "-40000"}, id=line.id)
+
+
+def test_a_worth_taken_back_after_the_agreement_was_written_is_asked_for(browser, session, early):
+    enter(browser, early, "3000")
+    write_agreement(browser, early)
+    assert not browser.get("aid.index").select("[aria-labelledby=worth] li a")
+    browser.fill("aid.take_back", WHY, id=session.scalar(select(AidEntry.id)))
+    [listed] = browser.get("aid.index").select("[aria-labelledby=worth] li a")
+    assert str(early.id) in listed["href"]
+    enter(browser, early, "300")
+    assert not browser.get("aid.index").select("[aria-labelledby=worth] li a")
