@@ -39,11 +39,16 @@ def writes(actor: Actor, body: Body) -> bool:
 
 def asks(actor: Actor, body: Body) -> bool:
     """People of members who have no seat in a body that takes them."""
+    return is_welcome(actor, body) and body.id not in actor.body_ids
+
+
+def is_welcome(actor: Actor, body: Body) -> bool:
+    """People of members, in a body that takes them."""
     if body.joining is BodyJoining.OPEN and body.kind in BOARDS:
         return False
     takes_members = body.joining is not BodyJoining.APPOINTED and body.kind is not BodyKind.ASSEMBLY
     joins = takes_members and body.dissolved_on is None
-    return joins and actor.verified and bool(actor.standings) and body.id not in actor.body_ids
+    return joins and actor.verified and bool(actor.standings)
 
 
 def reads_names(actor: Actor) -> bool:

@@ -183,12 +183,15 @@ def edit_body(
 
 
 def require_room(body: Body, size: int | None, seats: Sequence[BodySeat], *, now: datetime) -> None:
-    """Refuse a size that is below the seats taken, or leaves none for a deputy who stands in."""
+    """Refuse a new size that is too small for the seats given, or for a deputy who stands in."""
+    if size is None or size == body.size:
+        return
+    most = rules.most_at_once(rules.Term(now, None), seats)
+    if size < most:
+        raise Mistake("size", Sentence(TAKEN, {"number": most}))
     occupied = len([seat for seat in seats if seat.starts_at <= now and rules.takes_room(seat)])
-    if size is not None and size < occupied:
-        raise Mistake("size", Sentence(TAKEN, {"number": occupied}))
     deputies = rules.deputies_of_nobody(seats, at=now)
-    if deputies and size == occupied and size != body.size:
+    if deputies and size == occupied:
         raise Mistake("size", Sentence(STANDS_IN, {"name": deputies[0].person.name}))
 
 

@@ -183,3 +183,21 @@ def test_namesakes_to_stand_in_for_are_told_apart(office, make):
     options = office.get("governance.appoint", slug=body.slug).select("#deputy_of_id option")
     names = {each.text for each in options}
     assert names == {"Nobody", "Liv, Chair", "Liv, Ordinary member · Strime", "Per"}
+
+
+def test_a_second_click_on_join_leads_to_the_group(browser, session, make, member):
+    group = make.Body(joining=BodyJoining.OPEN, **GROUP)
+    browser.sign_in(member)
+    for _click in range(2):
+        browser.send("governance.join_body", slug=group.slug, expect=302)
+    assert "You have a seat here." in browser.get("governance.body", slug=group.slug).text
+    assert len(seats(session)) == 1
+
+
+@pytest.mark.parametrize(("is_followed", "status"), [(False, 422), (True, 302)])
+def test_a_body_keeps_room_for_the_seats_that_are_to_begin(office, make, is_followed, status):
+    board = make.Body(size=3)
+    make.BodySeat(body=board, starts_at=days(-10), ends_at=days(5) if is_followed else None)
+    make.BodySeat(body=board, starts_at=days(-10))
+    make.BodySeat(body=board, starts_at=days(6))
+    office.fill("governance.edit_body", {"size": "2"}, slug=board.slug, expect=status)
