@@ -200,6 +200,7 @@ def plan_agreed(
         raise Refused(ENDED)
     if seen and seen != fingerprint(session):
         raise Mistake("seen", REWORDED)
+    milestones.require_likely_day(participation, due_on, now=now)
     goals = [MilestoneWords(title=point, due_on=due_on) for point in points]
     planned = [milestones.add(participation, words, actor=actor, now=now) for words in goals]
     milestones.announce(planned, actor=actor, now=now)

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from uuid import UUID
 
 from portal.core.errors import Mistake, NotAllowed, Refused
@@ -38,6 +38,7 @@ from portal.programmes.workflow import MILESTONE
 
 NOT_OURS = Sentence(N_("Choose somebody who belongs to the company."))
 TOO_EARLY = Sentence(N_("Choose a day that is not past."))
+TOO_FAR = N_("That is over a year after the cohort’s last day, %(day)s. Check the year.")
 WHY = Sentence(N_("Write what is missing, so that the company knows what to do."))
 REWORDED = Sentence(N_("The milestone was changed since you opened this page. Read it once more."))
 BEFORE = N_("Before: “%(title)s”, due on %(due)s")
@@ -83,10 +84,18 @@ def plan_and_announce(
 ) -> None:
     """Plan one milestone, and tell the company unless it did so itself."""
     lock(participation)
+    require_likely_day(participation, words.due_on, now=now)
     is_new = queries.open_milestone(participation, **asdict(words)) is None
     milestone = plan(participation, words, actor=actor, now=now)
     if is_new:
         announce([milestone], actor=actor, now=now)
+
+
+def require_likely_day(participation: Participation, due_on: date, *, now: datetime) -> None:
+    """Refuse a mistyped year: the milestone would bring no reminder and be in no report."""
+    ends_on = participation.cohort.ends_on
+    if due_on - max(ends_on, today(now=now)) > timedelta(days=366):
+        raise Mistake("due_on", Sentence(TOO_FAR, {"day": ends_on}))
 
 
 def announce(planned: Sequence[Milestone], *, actor: Actor, now: datetime) -> None:
@@ -136,8 +145,10 @@ def edit(
     if reason := cohort_rules.not_in_cohort(participation) or cohort_rules.not_editable(milestone):
         raise Refused(reason)
     require_own_person(words, participation, now=now, before=milestone.owner_id)
-    if words.due_on < today(now=now) and words.due_on != milestone.due_on:
-        raise Mistake("due_on", TOO_EARLY)
+    if words.due_on != milestone.due_on:
+        require_likely_day(participation, words.due_on, now=now)
+        if words.due_on < today(now=now):
+            raise Mistake("due_on", TOO_EARLY)
     details = {"from": milestone.due_on.isoformat(), "to": words.due_on.isoformat()}
     details |= earlier_words(milestone, words)
     former = milestone.description if milestone.description != words.description else ""

@@ -1,6 +1,7 @@
 """The programmes' room, once applications are sent: deciding, offers, cohorts, milestones."""
 
 from tests.architecture.matrix import To
+from tests.factories.base import days
 
 # The columns are those of `programmes`. Whoever belongs to the organisation that applied does not
 # decide about it, whatever else they are: the insider reads here what an applicant reads.
@@ -103,7 +104,12 @@ MANY = {"id": "{approved_call}"}
 REASON = {"reason": "Because."}
 MORE_TIME = REASON | {"until": "{soon}T12:00"}
 PLACE = {"id": "{participation}"}
-MILESTONE = {"title": "Sell one", "description": "", "due_on": "2040-01-01", "owner_id": ""}
+MILESTONE = {
+    "title": "Sell one",
+    "description": "",
+    "due_on": str(days(200).date()),
+    "owner_id": "",
+}
 
 WAYS = {
     "programmes.call_applications": To(values=MANY),

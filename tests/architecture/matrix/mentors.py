@@ -103,5 +103,5 @@ WAYS = {
     "mentors.settle": To(
         values={"id": "{disputed_hour}"}, body={"counts": "held", "reason": "The place was booked."}
     ),
-    "mentors.plan_agreed": To(values={"id": "{held_hour}"}, body={"due_on": "2040-01-01"}),
+    "mentors.plan_agreed": To(values={"id": "{held_hour}"}, body={"due_on": str(days(200).date())}),
 }

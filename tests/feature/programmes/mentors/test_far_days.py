@@ -123,3 +123,23 @@ def test_nobody_is_taken_in_after_the_last_day(browser, team, cohort, company, f
     page = browser.fill("programmes.admit", late, id=cohort.id, expect=422)
     assert "The last day of the cohort is" in page.text
     browser.fill("programmes.admit", answers | {"joined_on": str(cohort.ends_on)}, id=cohort.id)
+
+
+@pytest.mark.parametrize(("after_cohort", "status"), [(300, 302), (3650, 422)])
+@pytest.mark.parametrize("deed", ["plan", "edit"])
+def test_a_milestone_with_a_mistyped_year_is_refused(
+    browser, make, team, cohort, place, deed, after_cohort, status
+):
+    cohort.ends_on = days(400).date()
+    row = place if deed == "plan" else make.Milestone(participation=place)
+    browser.sign_in(team)
+    answers = {"title": "A customer", "due_on": str(days(400 + after_cohort).date())}
+    page = browser.fill(f"programmes.{deed}_milestone", answers, id=row.id, expect=status)
+    assert bool(page.select("#due_on-error")) is (status == 422)
+
+
+def test_a_milestone_that_lies_far_ahead_can_be_reworded(browser, make, team, place):
+    milestone = make.Milestone(participation=place, due_on=days(3650).date())
+    browser.sign_in(team)
+    browser.fill("programmes.edit_milestone", {"title": "Ten customers"}, id=milestone.id)
+    assert milestone.title == "Ten customers"

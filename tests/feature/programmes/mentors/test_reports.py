@@ -240,6 +240,7 @@ def test_notes_are_added_to_a_time_that_both_say_was_missed(browser, met, ola, f
 def test_notes_are_changed_and_what_became_milestones_stays(browser, met, ola):
     browser.sign_in(ola)
     browser.fill("mentors.report", {"outcome": "held", "agreed": "Call ten shops"}, id=met.id)
+    browser.send("mentors.plan_agreed", {"due_on": str(days(3650).date())}, id=met.id, expect=422)
     browser.send("mentors.plan_agreed", {"due_on": days(20).date().isoformat()}, id=met.id)
     assert not browser.get("mentors.report", id=met.id).select("#agreed")
     browser.fill("mentors.report", {"notes": "A good talk."}, id=met.id)
