@@ -27,8 +27,8 @@ POST governance.strike_out_seat       - oo x!x x x!xx! x
 GET  governance.accept_rules          - oo .xx x xxxxx x
 POST governance.accept_rules          - oo >xx x xxxxx x
 
-GET  governance.join_body             - xx xx. . xxxxx .
-POST governance.join_body             - xx xx> ! xxxxx >
+GET  governance.join_body             - xx !!. . xxxxx .
+POST governance.join_body             - xx !!> ! xxxxx >
 POST governance.accept_request        - oo o>o x o>oo> o
 GET  governance.decline_request       - oo o.o x o.oo. o
 POST governance.decline_request       - oo o>o x o>oo> o

@@ -72,6 +72,8 @@ TABLE = [
     ("writes", board, OFFICE | {"chair of both"}),
     ("asks", group, {"representative", "colleague"}),
     ("asks", board, set()),
+    ("is_welcome", group, {"member of both", "representative", "colleague"}),
+    ("is_welcome", board, set()),
     ("ends", seat, OFFICE | {"chair of both", "member of both"}),
     ("ends", left, OFFICE | {"chair of both"}),
     ("strikes_out", seat, OFFICE | {"chair of both"}),

@@ -37,6 +37,7 @@ from portal.platform.audit import About
 ASKED_ALREADY = Sentence(
     N_("You have asked already. We write to you as soon as there is an answer.")
 )
+HAS_SEAT = Sentence(N_("You have a seat here already."))
 SITS_ALREADY = Sentence(N_("You have a seat here already, which does not count yet."))
 NO_ROOM = Sentence(
     N_("Every seat is taken at the moment. Ask whoever leads the group whether there is room soon.")
@@ -72,6 +73,12 @@ def join(
     seats.record(BodyAction.JOINED, seat, actor=actor, now=now)
     signals.send(signals.SEAT_GIVEN, seat, now=now)
     return seat
+
+
+def require_no_seat(body: Body, *, actor: Actor) -> None:
+    """Tell somebody that they have joined already, such as by the first half of a double click."""
+    if body.id in actor.body_ids:
+        raise Refused(HAS_SEAT)
 
 
 def member_of(actor: Actor, *, now: datetime) -> Standing:

@@ -20,9 +20,7 @@ from portal.web.flashes import flash_people_told
 def join_body(body: Body, form: JoinForm) -> ResponseReturnValue:
     """Take a seat where that is open, else ask for one."""
     actor, now = current_actor(), request_time()
-    if body.id in actor.body_ids:  # such as by the first half of a double click
-        flash(_("You have a seat here."), "good")
-        return redirect(url_for(".body", slug=body.slug))
+    service.require_no_seat(body, actor=actor)
     if not form.accepted:
         member = service.member_of(actor, now=now)
         closed = service.why_not_again(body, actor=actor, now=now)

@@ -185,12 +185,12 @@ def test_namesakes_to_stand_in_for_are_told_apart(office, make):
     assert names == {"Nobody", "Liv, Chair", "Liv, Ordinary member · Strime", "Per"}
 
 
-def test_a_second_click_on_join_leads_to_the_group(browser, session, make, member):
+def test_a_second_click_on_join_says_that_the_seat_is_theirs(browser, session, make, member):
     group = make.Body(joining=BodyJoining.OPEN, **GROUP)
     browser.sign_in(member)
-    for _click in range(2):
-        browser.send("governance.join_body", slug=group.slug, expect=302)
-    assert "You have a seat here." in browser.get("governance.body", slug=group.slug).text
+    browser.send("governance.join_body", slug=group.slug, expect=302)
+    page = browser.send("governance.join_body", slug=group.slug, expect=409)
+    assert "You have a seat here already." in page.text
     assert len(seats(session)) == 1
 
 
