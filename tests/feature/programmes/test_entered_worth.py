@@ -107,10 +107,9 @@ def test_a_slip_found_after_the_return_is_made_good_by_signing(browser, session,
     assert kroner(session) == 34_500
 
 
-@pytest.mark.parametrize("worth", [("34500", "NOK", "10350"), ("3000", "EUR", "900")])
-def test_what_was_taken_back_on_the_account_is_not_proposed_again(
-    browser, session, make, place, head, on, worth
-):
+@pytest.fixture
+def used_place(browser, session, make, place, head, on, worth):
+    """A place whose worth was entered anew, with all its hours and a month of its desk used."""
     sign(browser, head, place)
     on(LEAVES, 11.5)
     browser.send("programmes.move_participation", id=place.id, move="begin")
@@ -118,10 +117,18 @@ def test_what_was_taken_back_on_the_account_is_not_proposed_again(
     enter(browser, place, worth[0], currency=worth[1])
     make.MentorSession(participation=place, state=SessionState.HELD, minutes=20 * 60)
     browser.fill("programmes.note_desk", {"months": "1"}, id=place.id)
+    return place
+
+
+@pytest.mark.parametrize("worth", [("34500", "NOK", "10350"), ("3000", "EUR", "900")])
+def test_what_was_taken_back_on_the_account_is_not_proposed_again(
+    browser, session, used_place, worth
+):
     entered = session.scalar(select(AidEntry.id).filter_by(kind="earlier"))
     browser.fill("aid.take_back", WHY | {"amount": worth[2]}, id=entered)  # it gave up the desk
-    browser.fill("programmes.leave_cohort", WHY, id=place.id)
-    assert browser.get("programmes.settle_aid", id=place.id).select_one("#amount")["value"] == "0"
+    browser.fill("programmes.leave_cohort", WHY, id=used_place.id)
+    page = browser.get("programmes.settle_aid", id=used_place.id)
+    assert page.select_one("#amount")["value"] == "0"
 
 
 def test_a_worth_that_was_a_mistake_leaves_the_agreement_to_be_signed(browser, session, early):
@@ -132,16 +139,9 @@ def test_a_worth_that_was_a_mistake_leaves_the_agreement_to_be_signed(browser, s
 
 
 @pytest.mark.parametrize("worth", [("34500", "NOK"), ("3000", "EUR")])
-def test_a_worth_entered_anew_is_settled_by_its_use(browser, session, make, place, head, on, worth):
-    sign(browser, head, place)
-    on(LEAVES, 11.5)
-    browser.send("programmes.move_participation", id=place.id, move="begin")
-    browser.fill("aid.take_back", WHY, id=session.scalar(select(AidEntry.id)))
-    enter(browser, place, worth[0], currency=worth[1])
-    make.MentorSession(participation=place, state=SessionState.HELD, minutes=20 * 60)
-    browser.fill("programmes.note_desk", {"months": "1"}, id=place.id)
-    browser.fill("programmes.leave_cohort", WHY, id=place.id)
-    page = browser.get("programmes.settle_aid", id=place.id)
+def test_a_worth_entered_anew_is_settled_by_its_use(browser, used_place):
+    browser.fill("programmes.leave_cohort", WHY, id=used_place.id)
+    page = browser.get("programmes.settle_aid", id=used_place.id)
     assert page.select_one("#amount")["value"] == "900"  # nine months at a desk
 
 
