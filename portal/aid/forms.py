@@ -4,6 +4,7 @@ import re
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from datetime import date
+from decimal import Decimal
 from typing import Any, ClassVar, Self
 
 from flask import request
@@ -253,6 +254,11 @@ class EarlierAidForm(AidForm):
         super().refuse(refusal)
         self.may_be_double = isinstance(refusal, Mistake) and refusal.field == "amount"
 
+    @property
+    def typed_rate(self) -> Decimal | None:
+        """The rate that is to be used in place of a stored one."""
+        return self.rate.euro
+
 
 class FormerPlaceForm(EarlierAidForm, ForPlaceForm):
     """Aid that was given before, perhaps with a place in a cohort that was signed for then."""
@@ -285,6 +291,11 @@ class DeclaredAidForm(EarlierAidForm):
     """Aid from others, as the company declares it."""
 
     grantor = Trimmed(_("Who gave it?"), [InputRequired(_("Write who gave it.")), WORDS])
+
+    @property
+    def typed_rate(self) -> Decimal | None:
+        """None where the day's rate is known: a higher one would leave the company more room."""
+        return None if self.rate.known_on(self.granted_on.data) else self.rate.euro
 
 
 #: A code of NACE, with the digits that Norway adds.

@@ -72,10 +72,15 @@ class RateOfThatDay(EuroRate):
         if self.euro and day and (reason := self.why_unlikely(self.euro, day)):
             raise ValidationError(translate_sentence(reason))
 
+    def known_on(self, day: date) -> Decimal | None:
+        """Return the stored rate of a day."""
+        with suppress(Refused):  # none is known
+            return rate_on(EURO, day).rate
+        return None
+
     def why_unlikely(self, typed: Decimal, day: date) -> Sentence | None:
         """Say which known rate speaks against the one that was typed for a day."""
-        with suppress(Refused):  # none is known
-            known = rate_on(EURO, day).rate
+        if known := self.known_on(day):
             values = {"rate": write_rate(known)}
             return Sentence(FAR_FROM_KNOWN, values) if self.is_far_from(known) else None
         last = rate_to_compare(EURO, day)

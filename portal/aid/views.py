@@ -193,7 +193,7 @@ def enter(
     day: date = form.granted_on.data
     currency = form.currency.data if form.amount.data else EURO  # 0 needs no rate of exchange
     try:
-        value = AidValue.of(form.amount.data, currency, on=day, typed_rate=form.rate.euro)
+        value = AidValue.of(form.amount.data, currency, on=day, typed_rate=form.typed_rate)
     except Refused:
         raise Mistake("rate", RATE_LACKS) from None
     words = AidWords(

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from sqlalchemy import select, update
 
-from portal.models import AidEntry, AuditEvent, ExchangeRate, Person
+from portal.models import AidEntry, AuditEvent, ExchangeRate, Organisation, Person
 from tests.factories.base import days
 
 
@@ -176,3 +176,14 @@ def test_kroner_named_in_passing_bind_no_line(office, session, title, heading, c
 def test_sums_converted_to_euro_are_not_entered_as_kroner(office, session):
     page = paste_below(office, session, "Beløp i euro (omregnet fra NOK)", "50 000;NOK", 422)
     assert "has two currencies" in page.text
+
+
+@pytest.mark.parametrize(("endpoint", "euro"), [("declare", 100_000), ("enter_earlier", 80_000)])
+def test_only_staff_set_aside_the_rate_of_a_day(office, session, make, endpoint, euro):
+    enter_rate(office, "10")
+    day = session.scalar(select(ExchangeRate.quoted_on))
+    aid = {"scheme": "small", "purpose": "Fair", "amount": "1000000", "granted_on": str(day)}
+    if endpoint == "declare":
+        office.sign_in(make.colleague(session.scalars(select(Organisation)).one()))
+    office.fill(f"aid.{endpoint}", aid | {"rate": "12,5", "grantor": "A fund"}, slug="fjordlyd")
+    assert session.scalar(select(AidEntry.cents)) == euro * 100
