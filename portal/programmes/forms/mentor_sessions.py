@@ -120,11 +120,13 @@ class BookForm(BlankForm):
         validators=[InputRequired(_("Write what you want to talk about.")), TEXT],
     )
     only_id: UUID | None = None
+    places: Sequence[Participation] = ()
 
     @classmethod
     def about(cls, *_subjects: object, **_kwargs: object) -> Self:
         """Ask for the company only where there are several."""
         form, ours = cls(), own_participations(current_actor())
+        form.places = ours
         form.participation_id.choices = [SelectChoice(each.id, name_place(each)) for each in ours]
         if len(ours) == 1:
             form.only_id = ours[0].id

@@ -17,8 +17,9 @@ MEET_ABOUT_NOTHING = (N_("Time with %(other)s"), N_("Mentor and company talk."))
 UNDER_WAY = N_("Under way: %(title)s")
 UNCONFIRMED = (
     N_("Did %(mentor)s meet the companies?"),
-    N_("Hours that a side has not confirmed: %(number)s. Ask them to say whether they met."),
-)
+    N_("Hours that a side has not confirmed: %(number)s. Ask them to say whether they met. After"
+       " 60 days you can say what counts."),
+)  # fmt: skip
 DISPUTED = (
     N_("Did %(mentor)s and %(company)s meet?"),
     N_("The two say different things. Hear them, and say what counts."),

@@ -44,6 +44,8 @@ BOOKABLE = and_(
 )
 #: Both the sessions that were held and those that were not: somebody has said so.
 REPORTED = (SessionState.HELD, SessionState.MISSED)
+#: Of the times that were booked, those that may count for the funder, however old they are.
+MAY_COUNT = MentorSession.state != SessionState.MISSED
 #: Both sides have said something, and do not agree.
 DISPUTED = and_(
     MentorSession.mentor_said.is_not(None),
@@ -202,12 +204,11 @@ def unconfirmed_sessions(mentor: Mentor, *, now: datetime) -> Sequence[MentorSes
     unconfirmed = or_(
         MentorSession.mentor_confirmed_at.is_(None), MentorSession.company_confirmed_at.is_(None)
     )
-    may_count = MentorSession.state != SessionState.MISSED  # for the funder, however old it is
     statement = sessions_of(
         MentorSession.mentor_id == mentor.id,
         MentorSession.state.in_((SessionState.BOOKED, *REPORTED)),
         MentorSession.starts_at <= now,
-        is_recent(now=now) | may_count,
+        is_recent(now=now) | MAY_COUNT,
         unconfirmed,
     )
     return db.session.scalars(statement).all()

@@ -34,7 +34,7 @@ from portal.models import (
     StaffRole,
 )
 from portal.platform.cluster import today
-from portal.programmes.queries.mentor_sessions import DISPUTED, REPORTED, is_recent
+from portal.programmes.queries.mentor_sessions import DISPUTED, MAY_COUNT, REPORTED, is_recent
 from portal.programmes.queries.mentors import GOES_ON, IS_MENTOR, hours_to_spread
 from portal.programmes.queries.programmes import is_up_to
 from portal.programmes.rules.mentors import DAYS_OF_A_MONTH
@@ -42,6 +42,8 @@ from portal.programmes.rules.mentors import DAYS_OF_A_MONTH
 OtherMentoring = aliased(Mentoring)
 #: Both sides find an hour on their own desks at once; staff hear of it after so long.
 ESCALATE_AFTER = timedelta(days=7)
+#: An hour that may count stays so long: staff can settle it only once both sides have had time.
+SETTLE_WITHIN = timedelta(days=180)
 #: Staff read for so long that a mentor stopped, unless the companies have another one before.
 NOTICE_PERIOD = timedelta(days=14)
 #: More lines than these of one kind help nobody.
@@ -69,8 +71,8 @@ def select_unconfirmed_hours(actor: Actor, *, now: datetime) -> AnySelect | None
         .join(Participation.cohort)
         .where(is_up_to(actor, now=now), unconfirmed)
         .where(MentorSession.state.in_((SessionState.BOOKED, *REPORTED)))
-        .where(is_recent(now=now))
-        .where(MentorSession.starts_at < now - ESCALATE_AFTER)
+        .where(is_recent(now=now) | MAY_COUNT)
+        .where(MentorSession.starts_at.between(now - SETTLE_WITHIN, now - ESCALATE_AFTER))
         .group_by(Mentor.id, Person.name)
         .order_by(since, Mentor.id)
         .limit(FEW)

@@ -106,7 +106,9 @@ def book(session: MentorSession, form: BookForm) -> ResponseReturnValue:
                if each.mentor_id == session.mentor_id]  # fmt: skip
         form.propose(own)
         page, spent = "programmes/mentors/book.html", minutes_spent(own)
-        return form.page(page, session=session, own=own, spent=spent)
+        day = service.local_day(session.starts_at)
+        ending = {each.cohort for each in form.places if each.cohort.ends_on < day}
+        return form.page(page, session=session, own=own, spent=spent, ending=ending)
     actor, topic = current_actor(), form.topic.data or ""
     service.book(session, form.chosen_id, topic=topic, actor=actor, now=request_time())
     flash_told_of_session(session, _("Booked. You get an e-mail with an entry for your calendar."))

@@ -38,7 +38,7 @@ def test_hours_that_a_side_does_not_confirm_come_to_the_desk_after_a_week(
     browser, make, team, place
 ):
     mentor = make.Mentor(person=make.Person(name="Ola Berg"))
-    for far in (-70, -20, -8, -2, 3):
+    for far in (-190, -20, -8, -2, 3):
         hour = {"starts_at": days(far), "state": SessionState.BOOKED}
         make.MentorSession(mentor=mentor, participation=place, **hour)
     make.MentorSession(

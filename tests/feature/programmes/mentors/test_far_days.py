@@ -143,3 +143,13 @@ def test_a_milestone_that_lies_far_ahead_can_be_reworded(browser, make, team, pl
     browser.sign_in(team)
     browser.fill("programmes.edit_milestone", {"title": "Ten customers"}, id=milestone.id)
     assert milestone.title == "Ten customers"
+
+
+@pytest.mark.parametrize(("ahead", "warned"), [(89, False), (92, True)])
+def test_a_company_is_warned_of_a_time_after_its_cohort(
+    browser, make, mentor, place, founder, ahead, warned
+):
+    free = make.MentorSession(mentor=mentor, starts_at=days(ahead))
+    browser.sign_in(founder)
+    page = browser.get("mentors.book", id=free.id)
+    assert ("This is after the last day of “Spring cohort”" in page.text) is warned

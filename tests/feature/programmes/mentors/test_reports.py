@@ -332,4 +332,5 @@ def test_a_late_report_waits_on_desks(browser, at, met, ola, founder, team, outc
         browser.sign_in(founder)
         assert ("Did you meet Ola Berg?" in browser.get("site.desk").text) is waits
         browser.sign_in(team)
-        assert bool(browser.get("site.desk").select(f"a[href*='{met.mentor_id}']")) is waits
+        of_team = browser.get("site.desk").select(f"a[href*='{met.mentor_id}']")
+        assert bool(of_team) is (waits or outcome == "held")  # which may count for the funder

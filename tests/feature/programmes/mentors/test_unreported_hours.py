@@ -137,3 +137,13 @@ def test_staff_learn_who_reads_why_it_was_called_off(browser, hour):
     assert "Both sides read it." in browser.get("mentors.cancel", id=hour.id).main.text
     browser.fill("mentors.cancel", {"reason": "Snow."}, id=hour.id)
     assert "Cancelled. Nobody gets an e-mail." in browser.get("mentors.session", id=hour.id).text
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("mentor_has_answered", [True, False])
+def test_it_is_on_the_desk_when_staff_can_settle_it(browser, hour, mentor_has_answered):
+    if mentor_has_answered:
+        hour.state, hour.mentor_said, hour.mentor_confirmed_at = "held", "held", days(-61)
+    assert "Did Ola Berg meet the companies?" in browser.get("site.desk").text
+    browser.fill("mentors.settle", HELD, id=hour.id)
+    assert "Did Ola Berg meet the companies?" not in browser.get("site.desk").text
