@@ -37,6 +37,7 @@ class HelpAction(AuditAction):
     TAKEN = "help.taken", N_("Offered help taken")
     QUESTIONED = "help.questioned", N_("Question asked before an answer")
     REPLIED = "help.replied", N_("Question answered")
+    QUESTION_DROPPED = "help.question_dropped", N_("Question taken back")
     DECLINED = "help.declined", N_("Help declined")
     CALLED_OFF = "help.called_off", N_("Promised help called off")
     WITHDRAWN = "help.withdrawn", N_("Request for help withdrawn")

@@ -57,7 +57,7 @@ OF_TEAM = {
     ),
     HelpState.QUESTIONED: (
         N_("%(company)s has not answered a question about “%(what)s”"),
-        N_("Remind them to answer in the portal, or call it off."),
+        N_("Remind them, take back the question, or call it off."),
     ),
     HelpState.OFFERED: (
         N_("%(company)s has not taken “%(what)s”"),

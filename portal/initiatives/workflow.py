@@ -26,6 +26,8 @@ HELP: Workflow[HelpRequest, Actor] = Workflow(
          may=policy.answers),
     Move(name="reply", label=N_("Answer"), sources=(S.QUESTIONED,), target=S.ASKED,
          may=policy.speaks),
+    Move(name="drop_question", label=N_("Take back the question"), sources=(S.QUESTIONED,),
+         target=S.ASKED, may=policy.answers),
     Move(name="take", label=N_("Take it"), sources=(S.OFFERED,), target=S.AGREED,
          may=policy.binds),
     Move(name="call_off", label=N_("Call it off"), sources=(S.QUESTIONED, S.OFFERED, S.AGREED),

@@ -192,6 +192,14 @@ def reply(request: HelpRequest, text: str, *, actor: Actor, now: datetime) -> No
     mail.queue(*letters.to_team(request, letters.REPLIED, people, text=text))
 
 
+def drop_question(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
+    """Take back a question that was settled in another way. The days until an answer begin anew."""
+    lock(request)
+    step = HELP.make("drop_question", request, actor=actor, now=now)
+    request.due_on = working_days_after(today(now=now), request.item.answer_days)
+    record(HelpAction.QUESTION_DROPPED, request, step, actor=actor, now=now)
+
+
 def decline(request: HelpRequest, reason: str, *, actor: Actor, now: datetime) -> None:
     """Say no, and why."""
     lock_unanswered(request)

@@ -198,6 +198,15 @@ def reply(help_request: HelpRequest, form: ReplyForm) -> ResponseReturnValue:
     return back_to(help_request)
 
 
+@bp.post("/requests/<uuid:id>/drop-question")
+@allows(policy.answers, on=queries.help_request)
+def drop_question(help_request: HelpRequest) -> ResponseReturnValue:
+    """Take back a question, and go on to the answer."""
+    service.drop_question(help_request, actor=current_actor(), now=request_time())
+    flash(_("The question is taken back. Now give your answer."))
+    return redirect(url_for(".answer", id=help_request.id))
+
+
 @bp.post("/requests/<uuid:id>/take")
 @allows(policy.binds, on=queries.help_request, form=TakeForm)
 def take(help_request: HelpRequest, form: TakeForm) -> ResponseReturnValue:

@@ -62,6 +62,7 @@ POST initiatives.deliver                      - oo xxx > >o>o> x
 GET  initiatives.correct                      - oo xxx . .o.o. x
 POST initiatives.correct                      - oo xxx ! !o!o! x  # noted too long ago
 POST initiatives.reply                        - oo >>> x xoxox >
+POST initiatives.drop_question                - oo xxx > >o>o> x
 POST initiatives.take                         - oo x>> x xoxox >
 POST initiatives.withdraw                     - oo >>> x xoxox >
 POST initiatives.rate                         - oo >>> x xoxox >
@@ -132,6 +133,7 @@ WAYS = {
         values=request_in("delivered"), body={"quantity": "3", "delivered_on": "{today}"}
     ),
     "initiatives.reply": To(values=request_in("questioned"), body={"text": "Ten."}),
+    "initiatives.drop_question": To(values=request_in("questioned")),
     "initiatives.take": To(values=request_in("offered")),
     "initiatives.withdraw": To(values=request_in("asked")),
     "initiatives.rate": To(values=request_in("delivered"), body={"rating": "5"}),

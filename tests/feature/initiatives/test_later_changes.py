@@ -179,3 +179,19 @@ def test_who_answers_what_was_called_off_reads_who_did_that(
     browser.get("initiatives.answer", id=request.id, expect=302)
     page = browser.open("GET", browser.response.location)
     assert f"{colleague.name} has answered this already" in page.main.text
+
+
+def test_a_question_that_was_settled_by_phone_is_taken_back(
+    browser, make, session, member, item, expert
+):
+    ask(browser, make, member, item)
+    request = only(session)
+    answer(browser, request, expert.person, answer="question", text="How many pictures?")
+    promised = request.due_on
+    request.due_on -= timedelta(days=30)
+    browser.press("initiatives.help_request", "Take back the question", id=request.id)
+    assert (request.state, request.due_on) == (HelpState.ASKED, promised)
+    browser.sign_in(request.asked_by, now=NOW)
+    assert "A question about" not in browser.get("site.desk").text
+    answer(browser, request, expert.person)
+    assert request.state is HelpState.AGREED
