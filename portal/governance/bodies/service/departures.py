@@ -11,7 +11,12 @@ from portal.extensions import db
 from portal.governance.bodies import mails
 from portal.governance.bodies.queries import seats as queries
 from portal.governance.bodies.queries.electorate import is_former_member
-from portal.governance.bodies.service.successions import LEFT, ask_who_follows, successor_of
+from portal.governance.bodies.service.successions import (
+    LEFT,
+    ask_who_follows,
+    is_alike,
+    successor_of,
+)
 from portal.governance.bodies.workflow import SEAT_REQUEST
 from portal.models import (
     PORTAL,
@@ -58,14 +63,25 @@ def end_seats(*which: ColumnElement[bool], now: datetime) -> Sequence[BodySeat]:
     whole = (joinedload(BodySeat.body), joinedload(BodySeat.organisation))
     seats = db.session.scalars(rows.options(*whole)).all()
     followed = [seat for seat in seats if successor_of(seat) not in (None, *seats)]
+    planned = {seat: end_of_renewals(seat, seats) for seat in seats}
     for seat in seats:
         if seat.starts_at > now:
             ask_who_follows(seat, but=followed)
         is_held = seat.starts_at <= now and seat.body.dissolved_on is None
         seat.awaits_successor = is_held and seat not in followed
-        seat.planned_end = seat.ends_at
+        seat.planned_end = planned[seat]
         seat.ends_at, seat.reason = max(now, seat.starts_at), LEFT
     return seats
+
+
+def end_of_renewals(seat: BodySeat, own: Sequence[BodySeat]) -> datetime | None:
+    """Return when a seat would have ended, with the terms that its holder was given ahead."""
+    for later in own:
+        goes_on = later.starts_at == seat.ends_at and later.starts_at > seat.starts_at
+        same = (later.body_id, later.organisation_id) == (seat.body_id, seat.organisation_id)
+        if goes_on and same and is_alike(later, seat):
+            return end_of_renewals(later, own)
+    return seat.ends_at
 
 
 def close_requests(*which: ColumnElement[bool], now: datetime) -> Sequence[SeatRequest]:

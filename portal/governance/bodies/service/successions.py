@@ -161,11 +161,14 @@ def require_still_member(seat: BodySeat, *, now: datetime) -> None:
 
 def last_day_of_successor(seat: BodySeat, first: date) -> date | None:
     """Return when a successor's term ends: who follows somebody that left has the rest of it."""
-    rest = last_day_of_term(seat.body, today(now=seat.starts_at))
+    began, whole = today(now=seat.starts_at), last_day_of_term(seat.body, first)
+    rest = last_day_of_term(seat.body, began)
     if seat.planned_end:  # the midnight after its last day
         rest = today(now=seat.planned_end) - DAY
-    has_rest = seat.awaits_successor and rest and rest > first
-    return rest if has_rest else last_day_of_term(seat.body, first)
+    if not (seat.awaits_successor and rest):
+        return whole
+    # In a body without a length of terms, a new term is as long as the one that ran out.
+    return rest if rest > first else whole or first + max(rest - began, DAY)
 
 
 def require_rest_of_term(seat: BodySeat, days: SeatPeriod, *, now: datetime) -> None:
