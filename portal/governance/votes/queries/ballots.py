@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import Select, exists, func, or_, select, true
+from sqlalchemy import Select, and_, exists, func, or_, select, true
 from sqlalchemy.orm import aliased, joinedload, selectinload
 
 from portal.core.errors import present
@@ -118,8 +118,9 @@ def select_unseated(*, now: datetime) -> Select[BallotOption]:
         BodySeat.deputy_of_id.is_(None),
         or_(
             BodySeat.ends_at.is_(None),
-            BodySeat.ends_at > Ballot.certified_at,
-            BodySeat.created_at == Ballot.certified_at,  # given by the vote, and struck out since
+            # The term that they had when they were elected again is not the one they won.
+            and_(BodySeat.ends_at > Ballot.certified_at, BodySeat.created_at > Ballot.certified_at),
+            BodySeat.created_at == Ballot.certified_at,  # given by the vote, even if struck out
         ),
     )
     return (

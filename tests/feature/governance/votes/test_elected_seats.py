@@ -196,3 +196,15 @@ def test_appointing_costs_the_same_however_many_were_elected_again(browser, make
         return browser.reads
 
     assert statements(12) == statements(2)
+
+
+def test_a_winner_whose_term_runs_out_in_a_full_body_is_on_the_desk(browser, make, board, elect):
+    board.size, liv = 1, make.Person(name="Liv Moe")
+    make.BodySeat(body=board, person=liv, ends_at=days(30), created_at=days(-300))
+    follows = make.BodySeat(body=board, starts_at=days(31))
+    elect(board, liv)
+    browser.sign_in(make.staff("membership"))
+    assert "Liv Moe was elected and has no seat yet" in browser.get("site.desk").text
+    browser.send("governance.end_seat", id=follows.id)
+    browser.fill("governance.hand_on_seat", {}, id=seats(browser.session, person_id=liv.id)[0].id)
+    assert "has no seat yet" not in browser.get("site.desk").text
