@@ -45,6 +45,7 @@ from portal.platform.locks import lock
 TOO_FEW = N_("Too few are there to decide this: %(there)s, and it takes %(needed)s. Put it off.")
 REPLACED = N_("This was replaced already, by %(number)s.")
 CAME_LATER = Sentence(N_("That was resolved after this meeting. Choose an earlier one, or none."))
+AFTER_CLOSE = N_("%(number)s was resolved after this closed, so it holds. Choose that this is new.")
 OF_ANOTHER = Sentence(N_("Another body resolved this. Choose one of this body."))
 STEPPED_OUT = Sentence(N_("They stepped out of this item. Choose somebody else."))
 HAS_INTEREST = Sentence(
@@ -270,7 +271,9 @@ def replace(old: Resolution, new: Resolution, *, now: datetime) -> FollowUp | No
     return dropped
 
 
-def choose_replaced(old: Resolution | None, chosen_id: UUID | None) -> Resolution | None:
+def choose_replaced(
+    old: Resolution | None, chosen_id: UUID | None, *, closes_at: datetime
+) -> Resolution | None:
     """Return what an adopted proposal replaces: what it was to replace, while that is in force.
 
     Where another took its place meanwhile, somebody chooses that one, or nothing.
@@ -282,6 +285,8 @@ def choose_replaced(old: Resolution | None, chosen_id: UUID | None) -> Resolutio
         return None
     if chosen_id != latest.id:
         raise Mistake("replaces_id", Sentence(REPLACED, {"number": latest.number}))
+    if latest.decided_on > language.day_of(closes_at, language.zone()):
+        raise Mistake("replaces_id", Sentence(AFTER_CLOSE, {"number": latest.number}))
     return latest
 
 

@@ -211,7 +211,8 @@ def close(
         queue_by_seat(procedure.body, letters.result_letters(procedure, readers, now=now), now=now)
         return
     words = words_of(procedure, adopted=result.is_adopted, without=out, now=now)
-    old = choose_replaced(procedure.replaces, replaces_id) if result.is_adopted else None
+    named = procedure.replaces if result.is_adopted else None
+    old = choose_replaced(named, replaces_id, closes_at=procedure.closes_at)
     decide(procedure, words, replaces=old, about=counted, actor=actor, now=now)
     queue_by_seat(procedure.body, letters.result_letters(procedure, readers, now=now), now=now)
 

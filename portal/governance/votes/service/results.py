@@ -290,7 +290,8 @@ def make_resolution(
     What was adopted takes the place of an earlier resolution.
     """
     votes = {option.answer: option.votes or 0 for option in ballot.options}
-    decided_on = language.day_of(ballot.closes_at, language.zone())
+    closes_at = ballot.closes_at
+    decided_on = language.day_of(closes_at, language.zone())
     served = cluster.profile()
     with language.in_language(served.language if served else "en"):
         title, text = (str(localized_text(ballot, name)) for name in ("title", "text"))
@@ -308,7 +309,7 @@ def make_resolution(
         created_at=now,
     )
     adopted = resolution.outcome is ResolutionOutcome.ADOPTED
-    if adopted and (old := choose_replaced(ballot.replaces, replaces_id)):
+    if adopted and (old := choose_replaced(ballot.replaces, replaces_id, closes_at=closes_at)):
         notify_former_owner(replace(old, resolution, now=now), actor=actor, now=now)
     resolution.number = next_number(decided_on.year)  # locked last, as by a meeting
     return resolution

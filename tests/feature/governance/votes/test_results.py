@@ -183,6 +183,27 @@ def test_what_was_replaced_during_a_vote_is_chosen_anew(
     assert ballot.resolution.supersedes_id == later.id
 
 
+def test_a_vote_replaces_nothing_that_was_resolved_after_it_closed(
+    browser, session, make, office, vote, members, fees
+):
+    ballot = make.ballot(body=fees.body, replaces=fees)
+    vote(ballot, members[0], "for")
+    ballot.opens_at, ballot.closes_at = days(-9), days(-3)
+    later = make.Resolution(
+        body=fees.body, number="2039-5", supersedes_id=fees.id, decided_on=days(-1).date()
+    )
+    browser.sign_in(office)
+    browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
+    browser.sign_in(make.staff("membership"))
+    shown = browser.get("governance.ballot", id=ballot.id).select_one("[name=counts]")["value"]
+    chosen = {"counts": shown, "replaces_id": str(later.id)}
+    page = browser.send("governance.certify_ballot", chosen, expect=422, id=ballot.id)
+    assert "2039-5 was resolved after this closed" in page.select_one("#replaces_id-error").text
+    browser.send("governance.certify_ballot", chosen | {"replaces_id": ""}, id=ballot.id)
+    session.expire_all()
+    assert (ballot.resolution.supersedes_id, later.replaced_by) == (None, None)
+
+
 def test_who_prepares_a_vote_chooses_what_it_replaces_and_who_votes_reads_it(
     browser, session, make, office, members, fees
 ):
