@@ -62,6 +62,7 @@ def init_app() -> None:
     hook_into(
         signals.ORGANISATION_RENAMED, company_records.follow_rename, place_owners.follow_rename
     )
+    hook_into(signals.OUTSIDE_DEPUTIES_ENDED, deputies.release_outsiders)
     hook_into(signals.REPORT_LISTS_EXPIRED, funder_reports.freeze_disclosure)
     hook_into(signals.ROLE_CHANGED_QUIETLY, deputies.release_quietly)
     hook_into(

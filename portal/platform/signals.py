@@ -64,6 +64,13 @@ class FoundationReceiver(Protocol):
         """Do it, in the transaction of the sender."""
 
 
+class TermsReceiver(Protocol):
+    """What a room does when the terms of membership change."""
+
+    def __call__(self, *, now: datetime) -> None:
+        """Do it, in the transaction of the sender."""
+
+
 class ClearingReceiver(Protocol):
     """What a room does before something of its own is cleared."""
 
@@ -114,6 +121,8 @@ ADDRESS_UNREACHABLE: list[PersonReceiver] = []
 MAIL_REFUSED: list[AddressReceiver] = []
 #: An organisation was given something that its membership may bring.
 HELP_GIVEN: list[HelpReceiver] = []
+#: The statutes let only a member's own people vote for it from now on.
+OUTSIDE_DEPUTIES_ENDED: list[TermsReceiver] = []
 #: Somebody has a seat in a body that gives its rights, now or from its first day on.
 SEAT_GIVEN: list[SeatReceiver] = []
 #: Somebody belongs to an organisation no longer; what came from it ends with it.

@@ -7,7 +7,7 @@ from portal.core.wording import N_, Bilingual, Sentence
 from portal.governance.letters import would_replace
 from portal.governance.votes.presentation import name_candidate
 from portal.governance.votes.protocols import TOO_FEW
-from portal.governance.votes.queries.electorate import VotingRight, turnout
+from portal.governance.votes.queries.electorate import turnout
 from portal.models import Ballot, BallotDeputy, BallotEntitlement, GovernanceAudience, Person
 from portal.platform import mail, newcomers
 from portal.platform.mail import Letter
@@ -17,6 +17,16 @@ WHY = N_("You get this because you may vote for %(organisation)s.")
 WAS_CONCERNED = N_("You get this because you could vote, or stood for election.")
 ONE_ENOUGH = N_("One of you votes for %(organisation)s; the others see what was cast.")
 NAME_DEPUTY = Sentence(N_("If none of you has the time, name a deputy on the page of the vote."))
+
+#: Why an organisation has no deputy any more.
+HAS_LEFT = N_("%(name)s was to vote for %(organisation)s, and has left.")
+REPRESENTS_NOBODY = N_(
+    "%(name)s was to vote for %(organisation)s, and no longer represents a member."
+)
+OWN_PEOPLE_ONLY = N_(
+    "%(name)s was to vote for %(organisation)s. The statutes now let only your own people vote for"
+    " you."
+)
 
 
 def opening_letters(
@@ -146,32 +156,29 @@ def named_deputy(ballot: Ballot, organisation_name: str, person: Person) -> Lett
     )[0]
 
 
-def released_deputy(right: VotingRight, person: Person) -> Letter:
+def released_deputy(deputy: BallotDeputy) -> Letter:
     """Tell a deputy that they do not vote for an organisation after all."""
-    values = values_of(right.ballot, right.organisation_name)
+    values = values_of(deputy.ballot, deputy.organisation.display_name)
     text = N_("You are not the deputy of %(organisation)s any more in the vote on “%(title)s”."
               " You need not do anything.")  # fmt: skip
     return Letter(
-        **mail.to(person),
+        **mail.to(deputy.person),
         subject=Sentence(N_("You need not vote for %(organisation)s: “%(title)s”"), values),
         paragraphs=(Sentence(text, values),),
         why=Sentence(N_("You get this because %(organisation)s had named you."), values),
     )
 
 
-def deputy_left(deputy: BallotDeputy, reader: Person, *, outside: bool = False) -> Letter:
-    """Tell an organisation that whom it named for a vote has left it, or their role `outside`."""
+def deputy_lost(deputy: BallotDeputy, reader: Person, why: str) -> Letter:
+    """Tell an organisation why whom it named for a vote is its deputy no more."""
     values = values_of(deputy.ballot, deputy.organisation.display_name)
     values["name"] = deputy.person.name
-    text = N_("%(name)s was to vote for %(organisation)s, and has left.")
-    if outside:
-        text = N_("%(name)s was to vote for %(organisation)s, and no longer represents a member.")
     return letters(
         deputy.ballot,
         [reader],
         subject=Sentence(N_("%(organisation)s has no deputy any more: “%(title)s”"), values),
         paragraphs=(
-            Sentence(text, values),
+            Sentence(why, values),
             Sentence(N_("Vote yourselves until %(closes)s, or name another deputy."), values),
         ),
     )[0]

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, exists, select
+from sqlalchemy import ColumnElement, Row, Select, exists, select
 from sqlalchemy.orm import joinedload
 
 from portal.extensions import db
@@ -57,17 +57,32 @@ def finished_deputies_of(person_id: UUID) -> Sequence[BallotDeputy]:
 
 def deputies_of(person_id: UUID, *, now: datetime) -> Sequence[BallotDeputy]:
     """Return for which organisations somebody is to vote, of those that have not voted."""
-    rows = (
+    rows = select_yet_to_vote(now=now).where(BallotDeputy.person_id == person_id)
+    return db.session.scalars(rows).all()
+
+
+def outside_deputies(*, now: datetime) -> Sequence[BallotDeputy]:
+    """Return who is to vote for an organisation that they do not belong to."""
+    belongs = exists().where(
+        Affiliation.person_id == BallotDeputy.person_id,
+        Affiliation.organisation_id == BallotDeputy.organisation_id,
+        *in_force(Affiliation, now=now),
+    )
+    return db.session.scalars(select_yet_to_vote(now=now).where(~belongs)).all()
+
+
+def select_yet_to_vote(*, now: datetime) -> Select[BallotDeputy]:
+    """Select the deputies in votes that are not over, of organisations that have not voted."""
+    return (
         select(BallotDeputy)
         .join(BallotDeputy.ballot)
         .where(
-            BallotDeputy.person_id == person_id,
             Ballot.state.in_((BallotState.DRAFT, BallotState.SCHEDULED, BallotState.OPEN)),
             Ballot.closes_at > now,
             ~has_voted(),
         )
+        .order_by(BallotDeputy.id)
     )
-    return db.session.scalars(rows.order_by(BallotDeputy.id)).all()
 
 
 def roles_of_deputies(organisation_id: UUID) -> Sequence[Affiliation]:

@@ -63,7 +63,7 @@ def name_deputy(
         deputy = BallotDeputy(ballot=right.ballot, organisation_id=right.organisation_id)
     else:
         require_seen(deputy, seen)
-        mail.queue_to_notified(mails.released_deputy(right, deputy.person))
+        mail.queue_to_notified(mails.released_deputy(deputy))
     deputy.person, deputy.named_by_id = person, actor.id
     db.session.add(deputy)
     record_for_organisation(BallotAction.DEPUTY_NAMED, right, actor=actor, now=now)
@@ -79,7 +79,7 @@ def remove_deputy(
     if deputy is None:
         return
     require_seen(deputy, seen)
-    mail.queue_to_notified(mails.released_deputy(right, deputy.person))
+    mail.queue_to_notified(mails.released_deputy(deputy))
     db.session.delete(deputy)
     record_for_organisation(BallotAction.DEPUTY_REMOVED, right, actor=actor, now=now)
 
@@ -108,11 +108,26 @@ def release_with_affiliation(person_id: UUID, organisation_id: UUID, *, now: dat
     for deputy in queries.deputies_of(person_id, now=now):
         if stays_deputy(deputy, left_id=organisation_id, now=now):
             continue
-        if deputy.ballot.state is not BallotState.DRAFT:  # which members cannot open
-            people = people_who_bind(deputy.organisation_id, now=now)
-            outside = deputy.organisation_id != organisation_id
-            mail.queue(*(mails.deputy_left(deputy, reader, outside=outside) for reader in people))
-        db.session.delete(deputy)
+        outside = deputy.organisation_id != organisation_id
+        release(deputy, mails.REPRESENTS_NOBODY if outside else mails.HAS_LEFT, now=now)
+
+
+def release_outsiders(*, now: datetime) -> None:
+    """Release who was to vote for another member, once the statutes allow that no more."""
+    ballots = {deputy.ballot for deputy in queries.outside_deputies(now=now)}
+    for ballot in sorted(ballots, key=lambda each: each.id):
+        lock(ballot)  # whoever is voting finishes first
+    for deputy in queries.outside_deputies(now=now):
+        mail.queue_to_notified(mails.released_deputy(deputy))
+        release(deputy, mails.OWN_PEOPLE_ONLY, now=now)
+
+
+def release(deputy: BallotDeputy, why: str, *, now: datetime) -> None:
+    """Release a deputy, and ask the organisation to vote itself or name another."""
+    if deputy.ballot.state is not BallotState.DRAFT:  # which members cannot open
+        people = people_who_bind(deputy.organisation_id, now=now)
+        mail.queue(*(mails.deputy_lost(deputy, reader, why) for reader in people))
+    db.session.delete(deputy)
 
 
 def release_quietly(person_id: UUID, organisation_id: UUID, *, now: datetime) -> None:

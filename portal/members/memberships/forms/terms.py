@@ -142,8 +142,10 @@ class TermsForm(Form):
         description=_("It holds for votes that have not opened yet."),
     )
     outside_deputies = BooleanField(
-        _("A member may let another member’s representative vote for it")
-    )
+        _("A member may let another member’s representative vote for it"),
+        description=_("If you untick it, those who are named and have not voted yet are released,"
+                      " and both sides are told."),
+    )  # fmt: skip
 
     @classmethod
     def about(cls, *_subjects: object) -> Self:

@@ -10,7 +10,7 @@ from portal.extensions import db
 from portal.members.accounts import policy
 from portal.members.memberships.audit_actions import MembershipAction
 from portal.models import Actor, MembershipTerms, ResignationTakes, VotesCounted
-from portal.platform import audit, cluster
+from portal.platform import audit, cluster, signals
 from portal.platform.versions import require_version
 
 
@@ -38,6 +38,8 @@ def save_terms(
         db.session.add(row)
     elif version is not None:
         require_version(row, version, theirs={name: getattr(row, name) for name in asdict(terms)})
+    if row.outside_deputies and not terms.outside_deputies:
+        signals.send(signals.OUTSIDE_DEPUTIES_ENDED, now=now)
     for name, value in asdict(terms).items():
         setattr(row, name, value)
     audit.record(MembershipAction.TERMS_CHANGED, row, actor=actor, now=now)

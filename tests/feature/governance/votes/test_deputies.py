@@ -221,3 +221,25 @@ def test_an_older_page_releases_no_deputy_whom_it_did_not_name(
     assert "Deputy: Dag" in again.text
     browser.send("governance.name_deputy", data_to_submit(again.form), **where)
     assert "Deputy: Cai" in browser.get("governance.ballot", id=ballot.id).text
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("allowed", [True, False])
+def test_deputies_from_elsewhere_go_when_the_statutes_allow_none(
+    browser, session, make, ballot, outsider, allowed
+):
+    other = make.voting_member()
+    own = make.colleague(other, "member")
+    browser.sign_in(make.colleague(other))
+    named = {"colleague": str(own.id)}
+    browser.fill("governance.name_deputy", named, id=ballot.id, slug=other.slug)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.membership_terms", {"outside_deputies": "y" if allowed else ""})
+    told = [text for text in letters_of_loss(session) if "only your own people" in text]
+    released = select(OutgoingMail).where(OutgoingMail.subject.startswith("You need not vote"))
+    to_outsider = session.scalar(released.filter_by(person_id=outsider.person_id))
+    assert (len(told), bool(to_outsider)) == ((0, False) if allowed else (1, True))
+    browser.sign_in(outsider.person)
+    browser.get("governance.cast_vote", id=ballot.id, slug="strime", expect=200 if allowed else 404)
+    browser.sign_in(own)
+    browser.get("governance.cast_vote", id=ballot.id, slug=other.slug)
