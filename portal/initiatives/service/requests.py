@@ -36,6 +36,7 @@ from portal.platform.signals import GivenHelp
 from portal.platform.versions import require_version
 
 ANSWERED = Sentence(N_("This request waits for no answer now."))
+NO_QUESTION = Sentence(N_("No question is open any more: it was answered or taken back."))
 CHANGED = Sentence(
     N_("The offer was changed since you opened this page. Read it once more, then ask.")
 )
@@ -182,10 +183,8 @@ def question(request: HelpRequest, text: str, *, actor: Actor, now: datetime) ->
 
 
 def reply(request: HelpRequest, text: str, *, actor: Actor, now: datetime) -> None:
-    """Answer the question. The days until an answer begin anew."""
-    lock(request)
-    step = HELP.make("reply", request, actor=actor, now=now)
-    request.due_on = working_days_after(today(now=now), request.item.answer_days)
+    """Answer the question."""
+    step = end_question(request, "reply", actor=actor, now=now)
     write(request, text, from_us=False, actor=actor, now=now)
     record(HelpAction.REPLIED, request, step, actor=actor, now=now)
     people = queries.people_who_answer(request, now=now)
@@ -193,11 +192,19 @@ def reply(request: HelpRequest, text: str, *, actor: Actor, now: datetime) -> No
 
 
 def drop_question(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
-    """Take back a question that was settled in another way. The days until an answer begin anew."""
-    lock(request)
-    step = HELP.make("drop_question", request, actor=actor, now=now)
-    request.due_on = working_days_after(today(now=now), request.item.answer_days)
+    """Take back a question that was settled in another way."""
+    step = end_question(request, "drop_question", actor=actor, now=now)
     record(HelpAction.QUESTION_DROPPED, request, step, actor=actor, now=now)
+
+
+def end_question(request: HelpRequest, move: str, *, actor: Actor, now: datetime) -> Step:
+    """Let a request wait for its answer again; the days until then begin anew."""
+    lock(request)
+    if request.state is HelpState.ASKED:  # "waiting for an answer" would read as the question's
+        raise Refused(NO_QUESTION)
+    step = HELP.make(move, request, actor=actor, now=now)
+    request.due_on = working_days_after(today(now=now), request.item.answer_days)
+    return step
 
 
 def decline(request: HelpRequest, reason: str, *, actor: Actor, now: datetime) -> None:

@@ -193,5 +193,8 @@ def test_a_question_that_was_settled_by_phone_is_taken_back(
     assert (request.state, request.due_on) == (HelpState.ASKED, promised)
     browser.sign_in(request.asked_by, now=NOW)
     assert "A question about" not in browser.get("site.desk").text
+    page = browser.send("initiatives.reply", {"text": "Ten thousand."}, id=request.id, expect=409)
+    assert "it was answered or taken back" in page.text
+    assert "Ten thousand." in page.text
     answer(browser, request, expert.person)
     assert request.state is HelpState.AGREED
