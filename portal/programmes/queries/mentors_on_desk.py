@@ -52,7 +52,10 @@ A_DAY = 24 * 60 * 60
 
 
 def select_unconfirmed_hours(actor: Actor, *, now: datetime) -> AnySelect | None:
-    """Select the mentors with hours in cohorts of this person that a side has not confirmed."""
+    """Select the mentors with hours in cohorts of this person that a side has not confirmed.
+
+    As with disputed hours, those of a manager are for all the others.
+    """
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
     unconfirmed = or_(
@@ -69,12 +72,13 @@ def select_unconfirmed_hours(actor: Actor, *, now: datetime) -> AnySelect | None
         .join(Mentor.person)
         .join(MentorSession.participation)
         .join(Participation.cohort)
-        .where(is_up_to(actor, now=now), unconfirmed)
+        .where(is_up_to(actor, now=now) | (Mentor.person_id == Cohort.manager_id))
+        .where(Mentor.person_id != actor.id, unconfirmed)
         .where(MentorSession.state.in_((SessionState.BOOKED, *REPORTED)))
         .where(is_recent(now=now) | MAY_COUNT)
         .where(MentorSession.starts_at.between(now - SETTLE_WITHIN, now - ESCALATE_AFTER))
         .group_by(Mentor.id, Person.name)
-        .order_by(since, Mentor.id)
+        .order_by(func.max(MentorSession.starts_at).desc(), Mentor.id)  # old ones hide no new
         .limit(FEW)
     )  # fmt: skip
 

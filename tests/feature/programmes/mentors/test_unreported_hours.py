@@ -147,3 +147,17 @@ def test_it_is_on_the_desk_when_staff_can_settle_it(browser, hour, mentor_has_an
     assert "Did Ola Berg meet the companies?" in browser.get("site.desk").text
     browser.fill("mentors.settle", HELD, id=hour.id)
     assert "Did Ola Berg meet the companies?" not in browser.get("site.desk").text
+
+
+def test_old_ones_hide_no_new_one_on_the_desk(browser, make, place, hour):
+    for _ in range(5):
+        make.MentorSession(participation=place, state=SessionState.BOOKED, starts_at=days(-150))
+    assert "Did Ola Berg meet the companies?" in browser.get("site.desk").text
+
+
+def test_an_hour_of_the_manager_is_on_the_desk_of_colleagues(browser, make, cohort, hour):
+    cohort.manager = make.staff("programmes")
+    hour.mentor = make.Mentor(person=cohort.manager)
+    assert "meet the companies?" in browser.get("site.desk").text
+    browser.sign_in(cohort.manager)
+    assert "meet the companies?" not in browser.get("site.desk").text
