@@ -80,7 +80,9 @@ def end_of_renewals(seat: BodySeat, own: Sequence[BodySeat]) -> datetime | None:
         goes_on = later.starts_at == seat.ends_at and later.starts_at > seat.starts_at
         same = (later.body_id, later.organisation_id) == (seat.body_id, seat.organisation_id)
         if goes_on and same and is_alike(later, seat):
-            return end_of_renewals(later, own)
+            end = end_of_renewals(later, own)
+            # Without an end, a successor would get one term counted from the seat's first day.
+            return seat.ends_at if end is None and seat.body.term_months else end
     return seat.ends_at
 
 

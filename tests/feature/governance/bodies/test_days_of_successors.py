@@ -77,19 +77,20 @@ def test_a_deputy_stays_with_a_seat_that_is_handed_on(office, session, make, who
     assert sorted(names) == sorted(["Per", "Per" if who == "same" else "Eva"])
 
 
-def test_a_term_that_was_renewed_ahead_is_filled_too(browser, session, make):
+@pytest.mark.parametrize(("renewed_to", "lasts"), [(385, 385), (None, 20)])
+def test_a_term_that_was_renewed_ahead_is_filled_too(browser, session, make, renewed_to, lasts):
     firm, group = make.voting_member(slug="strime"), make.Body(term_months=12, **GROUP)
     head, role = make.colleague(firm), make.Affiliation(organisation=firm, role="member")
     held = {"body": group, "organisation": firm, "person": role.person}
     running = make.BodySeat(starts_at=days(-300), ends_at=days(20), **held)
-    make.BodySeat(starts_at=running.ends_at, ends_at=days(385), **held)
+    make.BodySeat(starts_at=running.ends_at, ends_at=renewed_to and days(renewed_to), **held)
     browser.sign_in(head)
     browser.send("members.end_affiliation", slug="strime", id=role.id)
     own = {"email": head.email}
     browser.fill("governance.hand_on_seat", own | {"ends_on": day(400)}, id=running.id, expect=422)
     browser.fill("governance.hand_on_seat", own, id=running.id)
     [seat] = seats(session, person_id=head.id)
-    assert days(384) < seat.ends_at < days(386)
+    assert days(lasts - 1) < seat.ends_at < days(lasts + 1)
 
 
 def test_after_a_term_that_ran_out_the_next_is_no_longer(browser, session, make):
