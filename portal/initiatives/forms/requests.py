@@ -206,6 +206,12 @@ class CorrectForm(Edited, DeliverForm):
     )
 
 
+class DropQuestionForm(BlankForm):
+    """Which question is taken back."""
+
+    seen_version = SeenVersion()
+
+
 class RateForm(BlankForm):
     """How good it was."""
 

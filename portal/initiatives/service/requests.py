@@ -37,6 +37,7 @@ from portal.platform.versions import require_version
 
 ANSWERED = Sentence(N_("This request waits for no answer now."))
 NO_QUESTION = Sentence(N_("No question is open any more: it was answered or taken back."))
+ASKED_ANEW = Sentence(N_("Another question was asked meanwhile. Go back and read it first."))
 CHANGED = Sentence(
     N_("The offer was changed since you opened this page. Read it once more, then ask.")
 )
@@ -191,8 +192,13 @@ def reply(request: HelpRequest, text: str, *, actor: Actor, now: datetime) -> No
     mail.queue(*letters.to_team(request, letters.REPLIED, people, text=text))
 
 
-def drop_question(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
+def drop_question(
+    request: HelpRequest, *, version: int | None = None, actor: Actor, now: datetime
+) -> None:
     """Take back a question that was settled in another way."""
+    lock(request)
+    if request.state is HelpState.QUESTIONED and version not in {None, request.version}:
+        raise Refused(ASKED_ANEW)
     step = end_question(request, "drop_question", actor=actor, now=now)
     record(HelpAction.QUESTION_DROPPED, request, step, actor=actor, now=now)
 

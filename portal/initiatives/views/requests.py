@@ -12,6 +12,7 @@ from portal.initiatives.forms.requests import (
     CallOffForm,
     CorrectForm,
     DeliverForm,
+    DropQuestionForm,
     RateForm,
     ReplyForm,
     TakeForm,
@@ -199,10 +200,13 @@ def reply(help_request: HelpRequest, form: ReplyForm) -> ResponseReturnValue:
 
 
 @bp.post("/requests/<uuid:id>/drop-question")
-@allows(policy.answers, on=queries.help_request)
-def drop_question(help_request: HelpRequest) -> ResponseReturnValue:
+@allows(policy.answers, on=queries.help_request, form=DropQuestionForm)
+def drop_question(help_request: HelpRequest, form: DropQuestionForm) -> ResponseReturnValue:
     """Take back a question, and go on to the answer."""
-    service.drop_question(help_request, actor=current_actor(), now=request_time())
+    if not form.accepted:
+        return back_to(help_request)
+    version = form.seen_version.data
+    service.drop_question(help_request, version=version, actor=current_actor(), now=request_time())
     flash(_("The question is taken back. Now give your answer."))
     return redirect(url_for(".answer", id=help_request.id))
 

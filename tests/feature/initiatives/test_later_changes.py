@@ -198,3 +198,15 @@ def test_a_question_that_was_settled_by_phone_is_taken_back(
     assert "Ten thousand." in page.text
     answer(browser, request, expert.person)
     assert request.state is HelpState.AGREED
+
+
+def test_an_old_page_takes_back_no_newer_question(browser, make, session, member, item, expert):
+    ask(browser, make, member, item)
+    request = only(session)
+    answer(browser, request, expert.person, answer="question", text="How many pictures?")
+    page = browser.get("initiatives.help_request", id=request.id)
+    seen = {"seen_version": page.select_one("[name=seen_version]")["value"]}
+    browser.send("initiatives.drop_question", seen, id=request.id)
+    answer(browser, request, expert.person, answer="question", text="In which format?")
+    page = browser.send("initiatives.drop_question", seen, id=request.id, expect=409)
+    assert "Another question was asked meanwhile" in page.text
