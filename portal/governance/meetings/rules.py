@@ -91,6 +91,11 @@ def came_too_late(item: AgendaItem) -> bool:
     return late and item.purpose is not AgendaPurpose.DECIDE
 
 
+def is_after(resolution: Resolution, moment: datetime) -> bool:
+    """Tell whether something was resolved on a later day than that of a moment."""
+    return resolution.decided_on > language.day_of(moment, language.zone())
+
+
 def can_be_entrusted(resolution: Resolution, follow_up: FollowUp | None) -> bool:
     """Tell whether a resolution can get a new owner: it is in force and not done."""
     holds = resolution.outcome is ResolutionOutcome.ADOPTED and resolution.replaced_by is None

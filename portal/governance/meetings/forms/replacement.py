@@ -6,6 +6,7 @@ from flask_babel import lazy_gettext as _
 
 from portal.governance.meetings.forms.fields import replaces_field, resolution_choices
 from portal.governance.meetings.queries import resolutions as queries
+from portal.governance.meetings.rules import is_after
 from portal.models import Ballot, Body, Resolution, WrittenProcedure
 from portal.platform.auth.who import current_actor
 from portal.web.forms.form import Form
@@ -32,6 +33,8 @@ class ReplacedForm(Form):
         """Offer what is in force instead; without an answer the proposal stays as it was put."""
         form, old = cls(obj=subjects[0]), subjects[0].replaces
         latest = queries.latest_in_place_of(old) if old else None
+        if latest and latest is not old and is_after(latest, subjects[0].closes_at):
+            latest = None
         readable = [latest] if latest and queries.is_readable(latest, actor=current_actor()) else []
         form.replaces_id.choices = resolution_choices(readable, also=latest)
         return form

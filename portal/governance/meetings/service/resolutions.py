@@ -283,10 +283,10 @@ def choose_replaced(
         return old
     if chosen_id is None:
         return None
+    if rules.is_after(latest, closes_at):
+        raise Mistake("replaces_id", Sentence(AFTER_CLOSE, {"number": latest.number}))
     if chosen_id != latest.id:
         raise Mistake("replaces_id", Sentence(REPLACED, {"number": latest.number}))
-    if latest.decided_on > language.day_of(closes_at, language.zone()):
-        raise Mistake("replaces_id", Sentence(AFTER_CLOSE, {"number": latest.number}))
     return latest
 
 

@@ -197,8 +197,10 @@ def test_a_vote_replaces_nothing_that_was_resolved_after_it_closed(
     browser.sign_in(make.staff("membership"))
     shown = browser.get("governance.ballot", id=ballot.id).select_one("[name=counts]")["value"]
     chosen = {"counts": shown, "replaces_id": str(later.id)}
-    page = browser.send("governance.certify_ballot", chosen, expect=422, id=ballot.id)
+    for sent in (chosen, {"counts": shown}):
+        page = browser.send("governance.certify_ballot", sent, expect=422, id=ballot.id)
     assert "2039-5 was resolved after this closed" in page.select_one("#replaces_id-error").text
+    assert [each["value"] for each in page.select("#replaces_id option")] == [""]
     browser.send("governance.certify_ballot", chosen | {"replaces_id": ""}, id=ballot.id)
     session.expire_all()
     assert (ballot.resolution.supersedes_id, later.replaced_by) == (None, None)
