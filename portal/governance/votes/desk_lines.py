@@ -21,6 +21,9 @@ from portal.models import (
 )
 from portal.web.panels import Line
 
+NO_EMPTY_SEAT = N_(
+    "“%(body)s” had no empty seat. End one, then appoint them or give them another term."
+)
 OF_BALLOT = {"id": Ballot.id, "name_en": Ballot.title_en, "name_nb": Ballot.title_nb}
 
 
@@ -103,7 +106,7 @@ def elected_person(row: DeskRow) -> Line:
     values = {"name": row.person, "body": Bilingual.of(row, "name")}
     return Line(
         title=Sentence(N_("%(name)s was elected and has no seat yet"), values),
-        why=Sentence(N_("“%(body)s” had no empty seat. End one, then appoint them."), values),
+        why=Sentence(NO_EMPTY_SEAT, values),
         endpoint="governance.body",
         values={"slug": row.slug},
         since=row.at,

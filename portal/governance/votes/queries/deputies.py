@@ -73,14 +73,11 @@ def outside_deputies(*, now: datetime) -> Sequence[BallotDeputy]:
 
 def select_yet_to_vote(*, now: datetime) -> Select[BallotDeputy]:
     """Select the deputies in votes that are not over, of organisations that have not voted."""
+    runs = Ballot.state.in_((BallotState.SCHEDULED, BallotState.OPEN)) & (Ballot.closes_at > now)
     return (
         select(BallotDeputy)
         .join(BallotDeputy.ballot)
-        .where(
-            Ballot.state.in_((BallotState.DRAFT, BallotState.SCHEDULED, BallotState.OPEN)),
-            Ballot.closes_at > now,
-            ~has_voted(),
-        )
+        .where(runs | (Ballot.state == BallotState.DRAFT), ~has_voted())  # a draft gets new days
         .order_by(BallotDeputy.id)
     )
 

@@ -17,6 +17,7 @@ from portal.governance.votes.service.ballots import lock
 from portal.governance.votes.service.votes import lock_entitlement, record_for_organisation
 from portal.models import Actor, Ballot, BallotDeputy, BallotState, Person
 from portal.platform import mail
+from portal.platform.database import lock_by_name
 from portal.platform.organisations import is_affiliated, people_who_bind
 
 NOT_ALLOWED_OUTSIDE = Sentence(N_("The statutes let only your own people vote for you."))
@@ -24,6 +25,8 @@ NOBODY = Sentence(N_("Nobody with this address represents another member that ma
 CHOOSE = Sentence(N_("Choose a colleague."))
 MEANWHILE = N_("%(name)s was named as your deputy meanwhile. Go on only if that is to change.")
 TOO_LATE = Sentence(N_("This vote is over, or your vote is cast. No deputy is needed any more."))
+#: Held by who names a deputy from another member, and by who forbids that.
+OUTSIDERS_LOCK = "outside_deputies"
 
 
 def name_colleague(
@@ -42,6 +45,7 @@ def name_outsider(
     right: VotingRight, address: str, *, seen: str | None = None, actor: Actor, now: datetime
 ) -> Person:
     """Let somebody vote for an organisation who represents another member."""
+    lock_by_name(OUTSIDERS_LOCK, shared=True)
     if not queries.allows_outside_deputies():
         raise Mistake("address", NOT_ALLOWED_OUTSIDE)
     person = queries.outside_deputy(right.ballot, address, now=now)
@@ -114,6 +118,7 @@ def release_with_affiliation(person_id: UUID, organisation_id: UUID, *, now: dat
 
 def release_outsiders(*, now: datetime) -> None:
     """Release who was to vote for another member, once the statutes allow that no more."""
+    lock_by_name(OUTSIDERS_LOCK)
     ballots = {deputy.ballot for deputy in queries.outside_deputies(now=now)}
     for ballot in sorted(ballots, key=lambda each: each.id):
         lock(ballot)  # whoever is voting finishes first

@@ -143,8 +143,8 @@ class TermsForm(Form):
     )
     outside_deputies = BooleanField(
         _("A member may let another member’s representative vote for it"),
-        description=_("If you untick it, those who are named and have not voted yet are released,"
-                      " and both sides are told."),
+        description=_("Once you untick it, deputies from other members cannot vote any more."
+                      " Votes that are cast stay."),
     )  # fmt: skip
 
     @classmethod

@@ -4,10 +4,12 @@ import pytest
 from sqlalchemy import select
 
 from portal.governance.votes import jobs
-from portal.models import Affiliation, OutgoingMail
+from portal.models import Affiliation, BallotDeputy, BallotState, OutgoingMail
+from portal.platform import audit
 from tests.factories import days
 from tests.feature.governance.merges import merge_organisations
-from tests.support.browser import data_to_submit
+from tests.support.browser import Browser, data_to_submit
+from tests.support.overlaps import meanwhile
 
 
 @pytest.fixture
@@ -243,3 +245,33 @@ def test_deputies_from_elsewhere_go_when_the_statutes_allow_none(
     browser.get("governance.cast_vote", id=ballot.id, slug="strime", expect=200 if allowed else 404)
     browser.sign_in(own)
     browser.get("governance.cast_vote", id=ballot.id, slug=other.slug)
+
+
+def test_they_go_from_a_postponed_vote_too(browser, session, make, ballot, outsider):
+    ballot.state, ballot.opens_at, ballot.closes_at = BallotState.DRAFT, days(-5), days(-2)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.membership_terms", {"outside_deputies": ""})
+    assert session.scalar(select(BallotDeputy)) is None
+
+
+@pytest.mark.on_postgresql
+@pytest.mark.parametrize("first", [0, 1])
+def test_none_stays_who_is_named_at_that_moment(app, browser, session, make, ballot, first):
+    kim, office = make.colleague(make.voting_member(), "representative"), Browser(app, session)
+    make.MembershipTerms(outside_deputies=True)
+    office.sign_in(make.staff("membership"))
+
+    def prepare(who, endpoint, typed, **values):
+        form = who.get(endpoint, **values).select_one("main form[method=post]")
+        address, data = who.address(endpoint, **values), data_to_submit(form) | typed
+        return lambda: who.client.post(address, data=data)
+
+    clicks = (
+        prepare(browser, "governance.name_deputy", {"address": kim.email}, id=ballot.id,
+                slug="strime"),
+        prepare(office, "members.membership_terms", {"outside_deputies": ""}),
+    )  # fmt: skip
+    session.commit()
+    with meanwhile(app, clicks[1 - first], after=(audit, "record")):
+        assert clicks[first]().status_code == 302
+    assert session.scalar(select(BallotDeputy).filter_by(person_id=kim.id)) is None
