@@ -268,3 +268,14 @@ def test_aid_goes_after_ten_years_with_what_was_taken_back(app, session, make, c
     session.rollback()
     assert session.scalars(select(AidEntry.id)).all() == [kept.id]
     assert session.scalars(select(AidNotice.entry_id)).all() == [kept.id]
+
+
+def test_aid_stays_until_its_ten_years_are_over(app, session, make):
+    old, _young = (
+        make.AidEntry(granted_on=date(2016, 5, day), created_at=NOW.replace(year=2016, day=day))
+        for day in (8, 12)
+    )
+    session.commit()
+    [rule] = [rule for rule in RULES if rule.key == "aid"]
+    with app.app_context(), transaction(writing=False):
+        assert db.session.scalars(rule.due(now=NOW)).all() == [old.id]

@@ -252,6 +252,7 @@ def test_companies_of_one_owner_are_proposed_once(app, session, company, sister)
     session.rollback()
     link = session.scalars(select(ControlLink)).one()
     assert {link.parent_id, link.child_id} == {company.id, sister.id}
+    assert (link.state, link.valid_from) == ("proposed", date(2025, 1, 1))
     link.state, link.judged_at, link.valid_to = "confirmed", datetime.now(UTC), date(2025, 6, 1)
     session.commit()
     for since, new in ((date(2025, 1, 1), 0), (date(2025, 9, 1), 1)):  # it was bought once more

@@ -1,12 +1,15 @@
 """Aid that is missing in the public register, or is not there after all, is due from its day."""
 
+from datetime import UTC, date, datetime
+
 from sqlalchemy import select
 
 from portal.aid.queries.ledger import REGISTER
 from portal.aid.rules import working_days_after
-from portal.models import AidKind, AidNotice, CompanyRecord, Reminder
+from portal.models import AidKind, AidNotice, CompanyRecord, ExchangeRate, Reminder
 from tests.factories import days
 from tests.support.browser import filled_in
+from tests.support.spreadsheets import read_csv
 
 
 def test_the_time_for_a_correction_goes_with_the_registration(browser, session, make):
@@ -116,3 +119,27 @@ def test_a_sum_that_shrank_since_the_list_was_read_is_pointed_out(
     assert browser.get("aid.index").select("a[href$='cents=1500000']")
     browser.open("POST", link, data=filled_in(page.main.form), expect=302)
     assert notice.registered_cents == 15_000_00
+
+
+def test_the_line_for_the_register_has_the_grant_and_the_day_by_which_it_is_due(
+    browser, session, make, at
+):
+    at(now := datetime(2026, 3, 23, 10, tzinfo=UTC))
+    company = make.Organisation(legal_name="Fjordlyd AS")
+    make.AidHistory(organisation_id=company.id)
+    make.AidScheme(key="small")
+    rate = {"currency": "EUR", "millionths": 11_500_000, "asked_at": now}
+    session.add(ExchangeRate(quoted_on=now.date(), **rate))
+    browser.sign_in(make.staff("programmes"))
+    grant = {"scheme": "small", "purpose": "Advice", "amount": "23 000", "declared": "y"}
+    browser.fill("aid.grant", grant, slug=company.slug)
+    due = browser.get("aid.index").select_one("td[data-label='Register by']")
+    assert due.text.split() == ["23", "April", "2026"]  # Easter lies between
+    browser.get("aid.register_lines")
+    [line] = read_csv(browser.response.data)
+    wanted = {
+        "Organisation": "Fjordlyd AS", "Granted on": date(2026, 3, 23), "Euro": 2_000,
+        "Kroner": 23_000, "Legal basis": "Regulation (EU) 2023/2831", "For what": "Advice",
+        "Register by": date(2026, 4, 23),
+    }  # fmt: skip
+    assert {heading: line[heading] for heading in wanted} == wanted

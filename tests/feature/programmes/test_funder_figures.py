@@ -211,3 +211,31 @@ def test_an_overspent_line_says_by_how_much(browser, make, session):
         for page, id in pages.items():
             marks = browser.get(page, id=id).select("main .status")
             assert [" ".join(each.text.split()) for each in marks] == said
+
+
+def test_from_the_start_to_now_the_closed_count_as_none_and_the_silent_not_at_all(
+    app, browser, session, make
+):
+    browser.sign_in(make.staff("programmes"))
+    cohort = make.Cohort(starts_on=date(2025, 2, 1), ends_on=date(2025, 11, 1))
+    figure = make.Figure(name_en="Jobs")
+    for start, end, fate in (
+        (2, 5, "trading"), (4, None, None), (3, None, "closed"), (10, None, "unreachable"),
+        (20, None, "sold"),
+    ):  # fmt: skip
+        place = make.Participation(cohort=cohort, joined_on=cohort.starts_on, state="active")
+        for moment, day, jobs, said in (
+            ("start", cohort.starts_on, start, "trading"), ("end", cohort.ends_on, end, fate),
+        ):  # fmt: skip
+            answer = {"state": "accepted", "answered_at": at(11), "fate": said} if said else {}
+            request = make.FigureRequest(
+                participation=place, moment=moment, as_of=day, due_on=day, figures=[figure],
+                **answer,
+            )  # fmt: skip
+            if jobs:
+                make.FigureValue(request=request, figure=figure, hundredths=jobs * 100)
+    report = made(app, browser, session, cohort.programme)
+    page = browser.get("programmes.funder_report", id=report.id)
+    said = page.select_one("[aria-labelledby=figures] .facts").text
+    assert "5 → 5" in said
+    assert "2 of 5 companies" in said

@@ -99,3 +99,47 @@ def test_only_the_offer_that_has_to_wait_is_reminded_of_anew(
     browser.fill("programmes.accept_offer", SIGNED, id=applications[0].id)
     reminded = select(Reminder.subject_id).filter_by(rule="offer-days")
     assert session.scalars(reminded).all() == [other.id]
+
+
+def test_a_grant_is_made_at_the_rate_that_staff_enter_where_the_last_is_too_old(
+    browser, session, team, founder, applications
+):
+    session.scalars(select(ExchangeRate)).one().quoted_on = days(-8).date()
+    browser.sign_in(founder)
+    browser.fill("programmes.accept_offer", SIGNED, id=applications[0].id)
+    assert session.scalars(select(AidEntry)).all() == []
+    browser.sign_in(team)
+    browser.fill("aid.enter_rate", {"rate": "12,5", "source": "ECB"})
+    browser.sign_in(founder)
+    browser.fill("programmes.accept_offer", SIGNED, id=applications[0].id)
+    entry = session.scalars(select(AidEntry)).one()
+    assert (entry.cents, entry.rate_on, entry.rate_source) == (160_000_00, days(0).date(), "ECB")
+
+
+def test_a_grant_keeps_its_worth_when_the_rate_of_its_day_is_corrected(
+    browser, session, team, company, founder, applications
+):
+    browser.sign_in(founder)
+    browser.fill("programmes.accept_offer", SIGNED, id=applications[0].id)
+    browser.sign_in(team)
+    right = {"rate": "12,5", "source": "ECB", "quoted_on": str(days(-1).date())}
+    browser.fill("aid.enter_rate", right)
+    assert session.scalars(select(ExchangeRate.millionths)).all() == [12_500_000]
+    account = " ".join(browser.get("aid.account", slug=company.slug).text.split())
+    assert "EUR 100,000 can be given today" in account
+    assert "What one euro cost: NOK 10.0000, Norges Bank" in account
+
+
+def test_the_agreement_is_signed_and_read_with_the_worth_that_was_offered(
+    browser, session, make, founder, applications
+):
+    first = applications[0]
+    make.Agreement(cohort_id=first.call.cohort.id, number=9, support=PACKAGE[1:])
+    browser.sign_in(founder)
+    assert "NOK 2,000,000" in browser.get("programmes.accept_offer", id=first.id).text
+    browser.fill("programmes.accept_offer", SIGNED, id=first.id)
+    entry = session.scalars(select(AidEntry)).one()
+    assert entry.amount == 2_000_000_00
+    place = browser.get("programmes.participation", id=entry.about_id)
+    signed = browser.open("GET", place.find("a", string="the signed agreement")["href"])
+    assert "NOK 2,000,000" in signed.text
