@@ -33,6 +33,17 @@ def test_staff_note_a_talk_and_its_author_corrects_it(browser, session, make, fi
     assert session.scalars(select(ContactNote)).all() == []
 
 
+def test_a_note_says_who_talked_with_whom_when_and_about_what(browser, make, firm):
+    browser.sign_in(make.staff("programmes", name="Ingrid Vik"))
+    day = days(-9).date()
+    answers = {"text": "A customer in Spain.", "talked_with": "Kari Nes", "held_on": str(day)}
+    browser.fill("members.note_talk", answers, slug=firm.slug)
+    browser.sign_in(make.staff("events"))
+    said = " ".join(browser.get("members.contact_notes", slug=firm.slug).main.text.split())
+    for words in ("Ingrid Vik", "Kari Nes", f"{day:%-d %B %Y}", "A customer in Spain."):
+        assert words in said
+
+
 def test_notes_are_no_business_of_the_organisation_nor_of_staff_who_belong_to_it(
     browser, make, firm
 ):

@@ -85,3 +85,7 @@ def test_of_fewer_than_five_others_nothing_is_told_also_not_by_subtracting(other
         assert middle_half[0] <= middle_half[1]
     if len(others) % 5 != 4:
         assert find_middle_half([*others, one_more * 100]) == middle_half
+
+
+def test_the_middle_half_does_not_follow_the_largest():
+    assert find_middle_half([900_00, 2_00, 1_00, 7_00, 3_00]) == (2_00, 7_00)

@@ -40,7 +40,10 @@ def test_every_new_portal_begins_with_a_dictionary(app, session):
         "employees", "turnover", "export", "equity_raised", "loans_raised", "grants_raised",
         "rights_filed",
     ]  # fmt: skip
-    assert {each.total.value for each in figures if "raised" in each.key} == {"sum"}
+    assert [(each.unit.value, each.period.value, each.total.value) for each in figures] == [
+        ("people", "day", "latest"), *[("money", "year", "latest")] * 2,
+        *[("money", "year", "sum")] * 3, ("number", "year", "sum"),
+    ]  # fmt: skip
 
 
 def test_staff_add_figures_whose_meaning_stays_once_there_are_answers(

@@ -118,6 +118,18 @@ def test_nobody_gets_an_application_of_a_company_they_once_worked_for(
     assert session.scalar(select(func.count(Affiliation.id))) == 1
 
 
+def test_the_mentor_of_an_applicant_is_proposed_as_a_conflict(browser, session, make, stage):
+    applied = session.scalars(select(StageResult)).first().application
+    mentor = make.Mentoring(participation__organisation=applied.organisation).mentor
+    make.Reviewer(stage=stage, person=mentor.person, capacity=5)
+    share_out(browser, stage)
+    read = session.scalars(select(Review.application_id)).all()
+    assert (len(read), applied.id in read) == (2, False)
+    conflict = session.scalars(select(ConflictOfInterest)).one()
+    assert (conflict.application_id, conflict.person_id) == (applied.id, mentor.person_id)
+    assert (conflict.source, conflict.state) == ("portal", "open")
+
+
 def test_a_tie_that_a_reviewer_named_is_told_as_theirs(browser, session, make, stage):
     ann = make.Person(name="Ann")
     make.Reviewer(stage=stage, person=ann, capacity=5)
