@@ -128,3 +128,21 @@ def test_an_older_page_does_not_replace_a_colleagues_reason(browser, make):
     assert page.select_one(".theirs p").text == thought.reason_en == "Next year."
     browser.send(edit, data_to_submit(page.select_one("main form")), **which)
     assert thought.reason_nb == "For dyrt."
+
+
+@pytest.mark.parametrize(("audience", "status"), [("everybody", 200), ("members", 404)])
+def test_others_follow_a_thought_to_its_result_and_strangers_where_it_is_public(
+    browser, make, audience, status
+):
+    consultation, thought = answered_thought(make)
+    consultation.state, consultation.audience = ConsultationState.ANSWERED, audience
+    action = thought.action = make.StrategyAction(aim__strategy__audience=audience)
+    strategy = action.aim.strategy
+    strategy.resolution = make.Resolution(decided_on=days(0).date())
+    make.StrategyReview(strategy=strategy, year=days(0).year, text_en="We met twice.")
+    way = (thought.text, "Too dear.", action.title_en, strategy.resolution.number, "We met twice.")
+    page = browser.get("governance.consultation_thought", id=thought.id, expect=status).main.text
+    assert {words in page for words in way} == {status == 200}
+    browser.sign_in(make.colleague(make.voting_member(), "member"))
+    page = browser.get("governance.consultation_thought", id=thought.id).main.text
+    assert [words for words in way if words not in page] == []

@@ -9,7 +9,7 @@ from portal.core import clock
 from portal.governance.strategy.jobs import notify_contributors
 from portal.governance.strategy.queries.consultations import any_response
 from portal.governance.strategy.service import responses
-from portal.models import ConsultationState, OutgoingMail
+from portal.models import ConsultationResponse, ConsultationState, OutgoingMail
 from portal.platform import jobs
 from portal.platform.database import transaction
 from tests.factories.base import days
@@ -114,3 +114,23 @@ def test_who_answered_for_a_member_with_a_merged_account_hears_the_outcome(make,
     asked = make.Consultation()
     voice = {"organisation": firm, "author": old, "sent_at": clock.now()}
     assert told_after_merge(asked, voice, kept) == [kept.email]
+
+
+def test_who_sits_in_person_answers_and_is_counted(app, at, browser, session, make):
+    seat = make.BodySeat()
+    make.BodySeat(body=seat.body)
+    asked = make.Consultation(bodies=[seat.body], asks_members=False)
+    question = make.ConsultationQuestion(consultation=asked, kind="rating")
+    session.commit()
+    with app.app_context():
+        jobs.REGISTRY["consultations.invite"]()
+    browser.sign_in(seat.person)
+    voice = session.scalars(select(ConsultationResponse).filter_by(person_id=seat.person_id)).one()
+    browser.fill(
+        "governance.consultation_response", {f"answer_{question.id.hex}": "4"}, id=voice.id
+    )
+    at(days(16))
+    browser.sign_in(seat.person)
+    page = browser.get("governance.consultation", id=asked.id).main.text
+    assert "1 of 2" in page
+    assert "4 of 5 on average" in page

@@ -158,3 +158,21 @@ def test_the_second_to_certify_reads_that_the_first_counts_no_more(browser, make
     browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
     assert "Nina Left may not" in browser.get("governance.ballot", id=ballot.id).text
     assert ballot.state == "closed"
+
+
+@pytest.mark.both_databases
+def test_a_proposal_is_counted_by_weight_and_with_every_vote_that_was_used(browser, make):
+    make.MembershipTerms(votes_counted="by_tier")
+    ballot = make.ballot()
+    option = {each.answer: each for each in ballot.options}
+    members = [make.voting_member(votes=weight) for weight in (5, 1, 2, 4, 7)]
+    for member, answer in zip(members, ("for", "against", "against", "abstain"), strict=False):
+        browser.sign_in(make.colleague(member))
+        chosen = {"chosen": option[answer].id}
+        browser.fill("governance.cast_vote", chosen, id=ballot.id, slug=member.slug)
+    ballot.opens_at, ballot.closes_at = days(-8), days(-1)
+    certify(browser, make, ballot)
+    counted = {answer: each.votes for answer, each in option.items()}
+    assert counted == {"for": 5, "against": 3, "abstain": 4}
+    assert (ballot.used_votes, ballot.total_votes) == (12, 19)
+    assert ballot.resolution.outcome == "adopted"
