@@ -5,6 +5,8 @@ from datetime import date
 from io import BytesIO
 from zipfile import ZipFile
 
+import pytest
+from bs4 import BeautifulSoup
 from sqlalchemy import select
 
 from portal.core import clock
@@ -12,10 +14,18 @@ from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.queries import certificates, packs
 from portal.excellence.indicators.queries.records import documented_codes
 from portal.extensions import db
-from portal.models import Assessment, AssessmentPack, AssessmentState, StoredFile
+from portal.models import (
+    Assessment,
+    AssessmentPack,
+    AssessmentState,
+    Indicator,
+    StaffGrant,
+    StoredFile,
+)
 from portal.platform import files
 from portal.platform.auth.who import actor_of
 from portal.web.files import OWNERS
+from tests.support.browser import Browser
 from tests.support.demo_portal import NOW
 
 ANA, VIDAR = "Ana Sousa Ribeiro", "Vidar Lunde Aase"
@@ -98,3 +108,44 @@ def test_of_all_its_files_an_expert_opens_no_more_than_a_stranger(demo_app):
                 assert not OWNERS[kind](id, actor=expert), kind
                 closed.add(kind)
     assert closed >= {"agenda_item", "application", "assessment_document"}
+
+
+@pytest.mark.parametrize("ending", [".html", ".nb.html"])
+def test_the_index_of_its_archive_opens_every_value_list_and_document(demo_app, ending):
+    archive = ZipFile(BytesIO(files.read(assessment(AssessmentState.PASSED).pack_file)))
+    questions = db.session.scalars(select(AssessmentPack.content)).one()["questions"]
+    index = BeautifulSoup(archive.read(f"index{ending}"), "html.parser")
+    for each, row in zip(questions, index.select("table")[-1].select("tbody tr"), strict=True):
+        name = row.th.a["href"]
+        page = BeautifulSoup(archive.read(name), "html.parser")
+        assert page.h1.text.startswith(f"{each['code']} ")
+        if each["value"]:
+            assert page.select_one(".stat strong").text == row.td.text
+            assert row.select(f"a[href='{name}#list']")
+            assert len(page.select("#list tbody tr")) == len(each["listed"]["counted"])
+    documents = {name for name in archive.namelist() if name.startswith("documents/")}
+    assert {link["href"] for link in index.select("a.document")} == documents
+
+
+@pytest.mark.parametrize("language", ["en", "nb"])
+def test_each_live_indicator_shows_value_day_formula_and_list(
+    demo_portal, server, tmp_path, at, language
+):
+    at(NOW)
+    with demo_portal.copy(server, tmp_path) as database:
+        with database.app.app_context():
+            office = (
+                db.session.scalars(select(StaffGrant).filter_by(role="membership")).first().person
+            )
+            live = db.session.scalars(select(Indicator).where(Indicator.calculation != "")).all()
+        assert len(live) == 23
+        browser = Browser(database.app)
+        browser.language = language
+        browser.sign_in(office)
+        for indicator in live:
+            page = browser.get("label.indicator", id=indicator.id)
+            value, _standing, formula, day, *_aim = page.select("[aria-labelledby=value] p")
+            assert value.strong.text != "–", indicator.code
+            assert formula.text, indicator.code
+            assert f"november {NOW.year}" in day.text.lower(), indicator.code
+            assert page.select("main .grid > div > details tbody th"), indicator.code

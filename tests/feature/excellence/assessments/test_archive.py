@@ -145,3 +145,28 @@ def test_one_old_contract_makes_no_zeros_of_the_years_before_the_portal(browser,
     assert rows["Members at the end of the year"] == ["–", "–", "–", "–", "1"]
     assert rows["Initiatives under way"] == ["1", "1", "1", "0", "0"]
     assert "A dash means that the portal has no such records of that year." in page.text
+
+
+def test_a_frozen_value_and_its_list_stay_when_the_records_change(
+    app, browser, session, make, ready, indicators
+):
+    indicators[0].calculation, indicators[0].unit = "committed_members", "number"
+
+    def commit(name):
+        member = make.voting_member(display_name=name)
+        make.InitiativePartner(organisation=member, created_at=days(-9))
+
+    commit("Nordlys")
+    browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
+    commit("Latecomer")
+    browser.send("label.read")
+    with app.app_context():
+        jobs.drain()
+    assert "Latecomer" in browser.get("label.indicator", id=indicators[0].id).text
+    browser.sign_in(make.AssessmentExpert(assessment=ready).person)
+    shown = browser.get("assessments.pack_question", id=ready.id, position=1)
+    browser.get("files.show", id=ready.pack_id)
+    kept = ZipFile(BytesIO(browser.response.data)).read("1-1-question-1.html")
+    for page in (shown, BeautifulSoup(kept, "html.parser")):
+        assert page.select_one(".stat strong").text == "1"
+        assert [name.text for name in page.select("#list tbody th")] == ["Nordlys"]

@@ -298,3 +298,11 @@ def test_scores_are_read_of_what_was_given_up_only_if_the_visit_was_over_then(
     at(later)
     browser.sign_in(office, now=later)
     assert ("Too thin." in browser.get("assessments.assessment", id=visited.id).text) is is_shown
+
+
+def test_an_aim_of_our_own_that_is_missed_fails_nothing(browser, make, office, indicators, visited):
+    indicators[0].unit, indicators[0].aim = "percent", 75_00
+    frozen = [{"id": str(indicators[0].id), "value": 50_00}]
+    make.AssessmentPack(assessment=visited, content={"questions": frozen})
+    browser.fill("assessments.result", report(100), id=visited.id)
+    assert visited.state is AssessmentState.PASSED

@@ -195,3 +195,12 @@ def test_a_role_in_a_project_is_a_proof_only_while_both_last(read, make, member)
     ):
         make.InitiativePartner(organisation=member(name), created_at=NOW - timedelta(9), **more)
     assert read("committed_members") == (1, ["Stays"])
+
+
+def test_who_has_left_follows_the_days_of_grace_that_the_office_sets(read, make, member, browser):
+    member("Stays", from_on=date(2025, 1, 1))
+    member("Late", from_on=date(2025, 1, 1), to_on=TODAY - timedelta(days=20))
+    browser.sign_in(make.staff("membership"))
+    for grace, stayed in (("21", (100, ["Late", "Stays"])), ("20", (50, ["Stays"]))):
+        browser.fill("members.membership_terms", {"grace_days": grace})
+        assert read("members_stayed") == stayed

@@ -25,6 +25,7 @@ from portal.models import (
 )
 from portal.platform import signals
 from portal.platform.database import transaction
+from portal.platform.jobs import drain, record_heartbeat
 from tests.feature.excellence.indicators.conftest import NOW
 
 
@@ -289,3 +290,19 @@ def test_the_office_may_open_every_page_that_an_indicator_leads_to(office, sessi
     assert "/news" in links
     for link in links:
         office.open("GET", link, expect={200, 302})
+
+
+def test_the_worker_refreshes_values_every_hour_unasked(app, session, make, member, at):
+    def value_after(hours):
+        at(NOW + timedelta(hours=hours))
+        session.commit()
+        with app.app_context():
+            record_heartbeat("worker")
+            drain()
+            return queries.values(NOW.date())["business_share"].value
+
+    make.Indicator(calculation="business_share")
+    member("Nordlys")
+    assert value_after(0) == 100_00
+    member("Kommunen", kind="public")
+    assert [value_after(hours) for hours in (0.5, 1)] == [100_00, 50_00]

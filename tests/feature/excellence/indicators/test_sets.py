@@ -270,3 +270,15 @@ def test_the_tick_for_a_maximum_says_that_it_is_not_for_our_aim(browser, make):
     browser.sign_in(make.staff("membership"))
     page = browser.get("label.edit_indicator", id=indicator.id)
     assert "not to our own aim" in page.select_one("label[for=at_most]").text
+
+
+def test_each_room_registers_the_figures_of_its_own_records(app):
+    room_of = {key: each.work_out.__module__.split(".")[1] for key, each in CALCULATIONS.items()}
+    expected = {
+        "members_stayed": "members", "deciding_bodies": "governance", "success_stories": "news",
+        "innovation_partners": "initiatives", "training_days": "excellence",
+    }  # fmt: skip
+    assert {key: room_of[key] for key in expected} == expected
+    assert {key for key, room in room_of.items() if room == "excellence"} == {
+        "management_years", "posts_per_50_members", "training_days", "team_stayed",
+    }  # fmt: skip
