@@ -10,6 +10,9 @@ from portal.cli import Commands
 
 ROOT = Path(__file__).parents[2]
 GUIDES = ("membership_year.md", "lost_phone.md")
+WITHOUT_COMMANDS = ("boards.md", "services.md", "label.md")
+#: What the guides quote without naming a page or a button.
+EXAMPLES = {"rejected", "Liv Moe (#2)", "at most 10 %"}
 CATALOGUE = ROOT / "translations" / "nb" / "LC_MESSAGES" / "messages.po"
 #: Names in emphasis, in quotes, and of pages of the administration.
 NAMED = re.compile(r"(?<![*\w])\*([^*\n]+)\*(?![*\w])|Administration → ([\w -]+)\*\*|“([^”]+)”")
@@ -25,12 +28,12 @@ def words_of_ours() -> set[str]:
     return {re.sub(r"%\(\w+\)s", "…", text) for text in found}
 
 
-@pytest.mark.parametrize("guide", GUIDES)
+@pytest.mark.parametrize("guide", GUIDES + WITHOUT_COMMANDS)
 def test_pages_and_buttons_are_called_as_the_portal_calls_them(guide):
     text = " ".join((ROOT / "docs" / guide).read_text().split())
     named = {next(filter(None, found)) for found in NAMED.findall(text)}
     assert len(named) > 8
-    assert named - words_of_ours() == set()
+    assert named - words_of_ours() - EXAMPLES == set()
 
 
 @pytest.mark.parametrize("guide", GUIDES)
