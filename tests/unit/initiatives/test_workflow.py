@@ -15,6 +15,7 @@ HELP_MOVES = {
     "question": (["asked"], "questioned", "answers"),
     "decline": (["asked"], "declined", "answers"),
     "reply": (["questioned"], "asked", "speaks"),
+    "drop_question": (["questioned"], "asked", "answers"),
     "take": (["offered"], "agreed", "binds"),
     "call_off": (OPEN[1:], "declined", "answers"),
     "withdraw": (OPEN, "withdrawn", "speaks"),
