@@ -198,3 +198,10 @@ def test_between_two_terms_a_cancellation_has_no_link(
     browser.get("governance.meeting", id=meeting.id, expect=404)
     linked = {each.recipient: str(meeting.id) in each.text for each in mails()}
     assert (linked[kari.email], linked[liv.email]) == (True, False)
+
+
+def test_a_held_meeting_asks_nobody_for_an_answer(office, make):
+    seat = make.BodySeat(starts_at=days(-300))
+    held = make.BodyMeeting(body=seat.body, starts_at=days(-5), state=BodyMeetingState.HELD)
+    row = office.get("governance.meeting", id=held.id).select_one("[aria-labelledby=people] li")
+    assert row.select_one(".quiet").text == "Not noted"
