@@ -3,8 +3,12 @@
 from importlib import import_module
 
 import click
+from alembic.config import Config
 from flask import Flask
 from flask.cli import AppGroup
+
+from portal.config import INSTALLED
+from portal.extensions import migrate
 
 COMMANDS = {
     "backup": "portal.cli.backup:backup",
@@ -23,6 +27,8 @@ COMMANDS = {
     "setup-code": "portal.cli.setup:setup_code",
     "worker": "portal.cli.worker:worker",
 }
+#: The commands of `portal db` that write among the migrations.
+DRAFTING = {"edit", "merge", "migrate", "revision"}
 
 
 class Commands(AppGroup):
@@ -39,6 +45,18 @@ class Commands(AppGroup):
         module, _, name = COMMANDS[cmd_name].partition(":")
         command: click.Command = getattr(import_module(module), name)
         return command
+
+
+@migrate.configure
+def refuse_drafts_in_package(config: Config) -> Config:
+    """Keep an installed portal's migrations as they came: a draft would outlive an upgrade."""
+    context = click.get_current_context(silent=True)
+    is_drafting = context is not None and context.command.name in DRAFTING
+    if INSTALLED and is_drafting and config.get_main_option("script_location") == migrate.directory:
+        raise click.ClickException(
+            "Migrations are written in a checkout. `portal prepare` brings the database up to date."
+        )
+    return config
 
 
 def init_app(app: Flask) -> None:

@@ -96,3 +96,15 @@ def test_it_has_the_commands_of_a_checkout(installed, tmp_path):
     told = call(installed / "bin" / "portal", "--help", cwd=tmp_path, **variables)
     named = {line.split()[0] for line in told.partition("Commands:")[2].splitlines() if line}
     assert {*COMMANDS, "db"} <= named
+
+
+def test_it_drafts_no_migration_into_the_package(installed, tmp_path):
+    [package] = installed.glob("lib/python*/site-packages/portal")
+    before = contents(package)
+    done = subprocess.run(
+        [installed / "bin" / "portal", "db", "revision"], cwd=tmp_path, capture_output=True,
+        text=True, env=clean_environment(INSTANCE_DIR=str(tmp_path)), check=False,
+    )  # fmt: skip
+    assert done.returncode == 1
+    assert "Migrations are written in a checkout." in done.stderr
+    assert contents(package) == before
