@@ -21,6 +21,10 @@ from portal.platform import outages
 NOT_PERMITTED = ("42501", "3F000")
 #: What makes a PostgreSQL database fit, whatever its server was set up with.
 IN_UNICODE = "CREATE DATABASE … ENCODING 'UTF8' LOCALE 'C.UTF-8' TEMPLATE template0"
+NO_PORTAL = (
+    "There is no portal in {place}. Say with INSTANCE_DIR where yours is, or make one with"
+    " `portal prepare`."
+)
 EARLIER = (
     "The database is of an earlier version of the portal: `portal prepare` brings it up to date."
     " Until then only that version can back it up."
@@ -53,14 +57,15 @@ def bring_up_to_date() -> None:
 
 def require_tables() -> None:
     """Insist on a portal of this version: without INSTANCE_DIR, one looks for it elsewhere."""
-    if Cluster.__tablename__ not in table_names():
-        place = without_password(str(db.engine.url))
-        raise click.ClickException(
-            f"There is no portal in {place}. Say with INSTANCE_DIR where yours is, or make one with"
-            " `portal prepare`."
-        )
-    if advice := version_advice():
+    if advice := no_portal_advice() or version_advice():
         raise click.ClickException(advice)
+
+
+def no_portal_advice() -> str | None:
+    """Return what to do about a database without the portal's tables."""
+    if Cluster.__tablename__ in table_names():
+        return None
+    return NO_PORTAL.format(place=without_password(str(db.engine.url)))
 
 
 def version_advice() -> str | None:

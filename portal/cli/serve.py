@@ -10,6 +10,7 @@ from flask import Flask
 from portal import create_app
 from portal.cli.parent_process import PATIENCE, until_stdin_closes, watch_parent, watch_stdin
 from portal.cli.ports import check_port
+from portal.cli.start_log import log_start
 from portal.config import Settings
 from portal.platform.allocator import share_heap_among_threads
 from portal.web.whole_requests import WholeRequests
@@ -50,6 +51,8 @@ def load(parent: int) -> Flask:
     share_heap_among_threads()
     watch_parent(parent)
     app = create_app()
+    with app.app_context():
+        log_start("web server")
     threads, most = app.config["SETTINGS"].threads, app.config["MAX_CONTENT_LENGTH"]
     app.wsgi_app = WholeRequests(app.wsgi_app, threads=threads, most=most)  # type: ignore[method-assign]
     gc.freeze()  # as in wsgi.py

@@ -12,6 +12,7 @@ from flask.cli import with_appcontext
 
 from portal.cli import schema
 from portal.cli.parent_process import until_stdin_closes, watch_stdin
+from portal.cli.start_log import log_start
 from portal.platform import jobs, outages
 
 log = logging.getLogger("portal.jobs")
@@ -26,6 +27,7 @@ def worker(*, tethered: bool) -> None:
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, lambda _number, _frame: stop.set())
     watch_stdin(tethered=tethered)
+    log_start("worker")
     wait_for_own_version(stop)
     if not stop.is_set():
         jobs.work(f"{socket.gethostname()}:{os.getpid()}", stop)

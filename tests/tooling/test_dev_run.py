@@ -49,6 +49,7 @@ def test_ending_lets_a_request_in_flight_finish_and_leaves_nothing_behind(portal
     with urlopen(f"http://127.0.0.1:{portal.port}/healthz") as answer:
         assert answer.status == 200
     assert "This code opens it for its first administrator: " in portal.text()
+    assert '"the web server starts"' in portal.text()
     started = portal.children()
     assert len(started) >= 2  # the web server and the worker
     with portal.begin_request() as line:

@@ -13,7 +13,7 @@ from sqlalchemy import select, text
 from sqlalchemy.orm import Session
 
 from portal import create_app
-from portal.cli import demo, prepare, schema, worker
+from portal.cli import demo, prepare, schema, start_log, worker
 from portal.config import SettingError
 from portal.core import clock
 from portal.extensions import db
@@ -348,6 +348,27 @@ def test_the_worker_waits_for_a_database_of_its_own_version(opened, revision, ad
     assert meanwhile == []
     logged.assert_called_once()
     assert advice in logged.call_args.kwargs["extra"]["advice"]
+
+
+def logged_at_start(app: Flask) -> Mock:
+    with app.app_context(), patch.object(start_log, "log") as log:
+        start_log.log_start("worker")
+    return log
+
+
+def test_a_process_names_its_instance_folder_and_says_that_it_holds_no_portal(opened, tmp_path):
+    app = opened()
+    log = logged_at_start(app)
+    assert log.info.call_args.kwargs["extra"] == {"instance": tmp_path}
+    advice = log.error.call_args.kwargs["extra"]["advice"]
+    assert f"There is no portal in sqlite:///{tmp_path}/portal.db" in advice
+    run(app, "prepare")
+    logged_at_start(app).error.assert_not_called()
+
+
+def test_a_process_starts_while_its_database_is_away(opened):
+    app = opened(database_url=f"postgresql+psycopg://portal@127.0.0.1:{free_port()}/portal")
+    logged_at_start(app).error.assert_not_called()
 
 
 @pytest.mark.parametrize("line", ["prepare", "backup saved.tar"])
