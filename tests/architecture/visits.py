@@ -2,50 +2,17 @@
 
 from collections.abc import Sequence
 from datetime import date, timedelta
+from importlib import import_module
+from pkgutil import iter_modules
 from typing import Any
 
 import pytest
 
-from tests.architecture.matrix import (
-    Row,
-    admissions,
-    aid,
-    assessments,
-    ballots,
-    bodies,
-    cohorts,
-    companies,
-    decisions,
-    events,
-    factors,
-    figures,
-    imports,
-    initiatives,
-    label,
-    meetings,
-    members,
-    memberships,
-    mentors,
-    news,
-    privacy,
-    programmes,
-    rows_of,
-    search,
-    sign_in,
-    site,
-    strategy,
-)
+from tests.architecture import matrix
+from tests.architecture.matrix import Row, rows_of
 from tests.architecture.sample_data import KINDS
 
-ROOMS = (
-    members, factors, sign_in, privacy, imports, admissions, memberships,
-    site, programmes, decisions, cohorts, mentors, search,
-    news, events, companies, aid, figures, assessments, ballots, label,
-    strategy,
-    initiatives,
-    bodies,
-    meetings,
-)  # fmt: skip
+ROOMS = [import_module(f"{matrix.__name__}.{each.name}") for each in iter_modules(matrix.__path__)]
 ROWS: Sequence[Row] = [row for room in ROOMS for row in rows_of(room.TABLE, room.WAYS)]
 #: Pages that turn away some whom their guard let in.
 DECIDE_THEMSELVES = {

@@ -1,4 +1,4 @@
-"""“Add a field” of docs/extending.md, followed word for word in a copy of the checkout."""
+"""The recipes of docs/extending.md, followed word for word in a copy of the checkout."""
 
 import re
 import shutil
@@ -12,16 +12,20 @@ import pytest
 from tests.tooling.portal_process import clean_environment
 
 ROOT = Path(__file__).parents[2]
-RECIPE = (ROOT / "docs" / "extending.md").read_text().split("\n## Add a field\n")[1]
-RECIPE = RECIPE.split("\n## ")[0]
+RECIPES = (ROOT / "docs" / "extending.md").read_text().split("\n## Add a field\n")[1]
+FIELD_RECIPE, ROOM_RECIPE = RECIPES.split("\n## Add a room\n")
 #: A snippet, and the words before it that say where it goes.
 STEP = re.compile(
     r"`(?P<file>[\w/.]+)`,\s+(?:after\s+`(?P<line>[^`]+)`|at the end):\n\n"
     r" *```\w+\n(?P<text>.*?)^ *```$",
     re.MULTILINE | re.DOTALL,
 )
+NEW_FILE = re.compile(
+    r"`(?P<file>[\w/.]+)`:\n\n *```\w+\n(?P<text>.*?)^ *```$", re.MULTILINE | re.DOTALL
+)
 MIGRATION = re.compile(r"^ *```python\n( *def upgrade.*?)^ *```$", re.MULTILINE | re.DOTALL)
 COMMAND = re.compile(r"make flask ARGS='([^']+)'$", re.MULTILINE)
+PYTEST = ("-m", "pytest", "-q", "-p", "no:cacheprovider", "--db", "sqlite")
 #: Gives the portal commands one after another, since to start it takes longer than most of them.
 COMMANDS = """
 import sys
@@ -64,30 +68,50 @@ def instance(tmp_path: Path, migrated_sqlite: str) -> Path:
     return tmp_path / "instance"
 
 
-def test_a_field_is_added_as_written(tmp_path, instance):
-    copy = tmp_path / "checkout"
-    copy_checkout(copy)
+@pytest.fixture
+def copy(tmp_path: Path) -> Path:
+    copy_checkout(tmp_path / "checkout")
+    return tmp_path / "checkout"
 
-    def call(*words: str) -> None:
-        environ = clean_environment(DEMO="0", INSTANCE_DIR=str(instance))
-        line = [sys.executable, *words]
-        done = subprocess.run(
-            line, cwd=copy, env=environ, capture_output=True, text=True, check=False
-        )
-        assert done.returncode == 0, done.stdout[-5000:] + done.stderr[-5000:]
 
-    steps = list(STEP.finditer(RECIPE))
+def call(*words: str, cwd: Path) -> str:
+    """Run Python in a copy, with the instance folder beside it, and return what it printed."""
+    environ = clean_environment(DEMO="0", INSTANCE_DIR=str(cwd.parent / "instance"))
+    done = subprocess.run(
+        [sys.executable, *words], cwd=cwd, env=environ, capture_output=True, text=True, check=False
+    )
+    assert done.returncode == 0, done.stdout[-5000:] + done.stderr[-5000:]
+    return done.stdout
+
+
+@pytest.mark.usefixtures("instance")
+def test_a_field_is_added_as_written(copy):
+    steps = list(STEP.finditer(FIELD_RECIPE))
     assert len(steps) == 7
     for step in steps:
         write(copy / step["file"], step["line"], dedent(step["text"]))
     known = sorted((copy / "migrations" / "versions").glob("*.py"))
     number = f"{int(known[-1].name[:4]) + 1:04}"
-    commands = COMMAND.findall(RECIPE)
+    commands = COMMAND.findall(FIELD_RECIPE)
     assert len(commands) == 2
-    call("-c", COMMANDS, *(command.replace("NUMBER", number) for command in commands))
+    call("-c", COMMANDS, *(command.replace("NUMBER", number) for command in commands), cwd=copy)
     [draft] = (copy / "migrations" / "versions").glob(f"{number}_*.py")
-    [functions] = MIGRATION.findall(RECIPE)
+    [functions] = MIGRATION.findall(FIELD_RECIPE)
     draft.write_text(draft.read_text().partition("def upgrade")[0] + dedent(functions))
-    call("-c", COMMANDS, "db upgrade", "catalogues --check")
-    test = "tests/feature/members/test_organisations.py"
-    call("-m", "pytest", "-q", "-p", "no:cacheprovider", "--db", "sqlite", test, "-k", "telephone")
+    call("-c", COMMANDS, "db upgrade", "catalogues --check", cwd=copy)
+    call(*PYTEST, "tests/feature/members/test_organisations.py", "-k", "telephone", cwd=copy)
+
+
+def test_a_room_is_added_as_written(copy):
+    new_files, steps = list(NEW_FILE.finditer(ROOM_RECIPE)), list(STEP.finditer(ROOM_RECIPE))
+    assert (len(new_files), len(steps)) == (5, 3)
+    for step in new_files:
+        (copy / step["file"]).parent.mkdir(exist_ok=True)
+        (copy / step["file"]).write_text(dedent(step["text"]))
+    for step in steps:
+        write(copy / step["file"], step["line"], dedent(step["text"]))
+    code = [step["file"] for step in (*new_files, *steps) if step["file"].endswith(".py")]
+    call("-m", "ruff", "check", *code, cwd=copy)
+    call("-m", "ruff", "format", "--check", *code, cwd=copy)
+    tests = ("tests/feature/test_lending.py", "tests/architecture/test_permissions.py")
+    assert "2 passed" in call(*PYTEST, *tests, "-k", "lending or know_the_same_addresses", cwd=copy)

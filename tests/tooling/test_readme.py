@@ -23,8 +23,8 @@ HERE = ("portal/", "templates/", "tests/", "migrations/", "translations/", "dev/
 TO_BE_MADE = (
     "portal/lending",
     "templates/lending",
-    "tests/unit/lending",
-    "tests/feature/lending",
+    "tests/architecture/matrix/lending",
+    "tests/feature/test_lending",
 )
 #: What Flask-Migrate brings.
 FROM_EXTENSIONS = {"db"}
