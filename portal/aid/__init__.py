@@ -15,6 +15,6 @@ __all__ = ["init_app", "jobs"]
 
 def init_app(app: Flask) -> None:
     """Register the pages, panels and audit actions of aid."""
-    audit.learn(AidAction)
+    audit.register_actions(AidAction)
     panels.init_app()
     app.register_blueprint(bp)

@@ -33,16 +33,16 @@ from portal.platform.exchange_rates import EURO, KRONER, rate_on
 from portal.platform.language import day, localized_text, money, translate_sentence
 from portal.web.forms.choices import distinct_names
 from portal.web.forms.fields import (
-    Between,
     DayField,
+    InRange,
     Label,
     MaxLength,
     NewKey,
     Prose,
-    Trimmed,
+    TrimmedField,
     WholeField,
 )
-from portal.web.forms.form import BlankForm, Edited, Form, SeenFingerprint
+from portal.web.forms.form import BlankForm, Form, SeenFingerprint, VersionedForm
 from portal.web.forms.organisations import OrganisationField
 from portal.web.money import KronerField
 
@@ -148,7 +148,7 @@ class AidForm(Form):
     """What was given: on which legal basis, how much, and what for."""
 
     scheme = SelectField(_("Legal basis"), [InputRequired(_("Choose a legal basis."))])
-    purpose = Trimmed(_("What for?"), [InputRequired(_("Write what it is for.")), WORDS])
+    purpose = TrimmedField(_("What for?"), [InputRequired(_("Write what it is for.")), WORDS])
     amount = Sum(_("How much?"), [InputRequired(_("Write an amount.")), above_zero])
     key = NewKey()
 
@@ -163,7 +163,7 @@ class AidForm(Form):
 class ForPlaceForm(AidForm):
     """Aid that may belong to one of a company's places in cohorts."""
 
-    purpose = Trimmed(
+    purpose = TrimmedField(
         _("What for?"),
         [InputRequired(_("Write what it is for.")), WORDS],
         description=_("The company reads this. If the aid belongs to a place, funders do too."),
@@ -207,7 +207,7 @@ class GrantForm(ForPlaceForm):
     def about(cls, *subjects: Any) -> Self:
         """Offer the legal bases that there are, and say how much room each has."""
         form, on = cls(), today(now=request_time())
-        all_rooms = accounts.rooms(subjects[0], today=on)
+        all_rooms = accounts.scheme_rooms(subjects[0], today=on)
         rooms = [each for each in all_rooms if each.scheme.archived_at is None]
         form.scheme.choices = [
             SelectChoice(each.scheme.key, localized_text(each.scheme, "name")) for each in rooms
@@ -243,7 +243,7 @@ class EarlierAidForm(AidForm):
         _("What did one euro cost that day, in kroner?"),
         description=_("Only if the portal does not know it."),
     )
-    grantor = Trimmed(
+    grantor = TrimmedField(
         _("Who gave it?"), [WORDS], description=_("Leave it empty if it was we ourselves.")
     )
     is_another = BooleanField(_("This is another grant of the same sum"))
@@ -290,7 +290,7 @@ class FormerPlaceForm(EarlierAidForm, ForPlaceForm):
 class DeclaredAidForm(EarlierAidForm):
     """Aid from others, as the company declares it."""
 
-    grantor = Trimmed(_("Who gave it?"), [InputRequired(_("Write who gave it.")), WORDS])
+    grantor = TrimmedField(_("Who gave it?"), [InputRequired(_("Write who gave it.")), WORDS])
 
     @property
     def typed_rate(self) -> Decimal | None:
@@ -305,7 +305,7 @@ CODE = re.compile(r"[0-9]{2}(\.[0-9]{1,3})?\Z")
 class IndustryForm(Form):
     """The industry code of an organisation."""
 
-    industry_code = Trimmed(
+    industry_code = TrimmedField(
         _("Industry code (NACE)"),
         [Optional(), Regexp(CODE, message=_("Write a code such as 62.010."))],
         description=_("As the register of companies has it, such as 62.010. Left empty, the"
@@ -342,7 +342,7 @@ class RegisteredForm(Form):
     """That a grant is in the public register."""
 
     registered_on = DayField(_("When?"), [InputRequired(_("Choose a day.")), not_in_future])
-    reference = Trimmed(_("Its reference there"), [WORDS])
+    reference = TrimmedField(_("Its reference there"), [WORDS])
     corrected = BooleanField(_("The sum is corrected in the register"))
     seen_cents = SeenFingerprint()
     cents: int
@@ -374,7 +374,7 @@ class LinkForm(BlankForm):
 
     parent = OrganisationField(_("Which company controls it?"))
     valid_from = DayField(_("Since when?"), [InputRequired(_("Choose a day.")), not_in_future])
-    basis = Trimmed(
+    basis = TrimmedField(
         _("How do you know?"),
         [InputRequired(_("Write how you know.")), WORDS],
         description=_("Such as “owns 60 % of the votes, shareholders’ register 2026”."),
@@ -392,17 +392,17 @@ class LinkEndForm(BlankForm):
 class SchemeForm(Form):
     """What the law says of a kind of aid."""
 
-    name_en = Trimmed(_("Name in English"), [InputRequired(_("Write a name.")), WORDS])
-    name_nb = Trimmed(_("Name in Norwegian"), [InputRequired(_("Write a name.")), WORDS])
-    basis_en = Trimmed(_("Legal basis, in English"), [NAME_THE_LAW, WORDS])
-    basis_nb = Trimmed(_("Legal basis, in Norwegian"), [NAME_THE_LAW, WORDS])
+    name_en = TrimmedField(_("Name in English"), [InputRequired(_("Write a name.")), WORDS])
+    name_nb = TrimmedField(_("Name in Norwegian"), [InputRequired(_("Write a name.")), WORDS])
+    basis_en = TrimmedField(_("Legal basis, in English"), [NAME_THE_LAW, WORDS])
+    basis_nb = TrimmedField(_("Legal basis, in Norwegian"), [NAME_THE_LAW, WORDS])
     ceiling = EuroSum(_("Ceiling, in euro"), [InputRequired(_("Write an amount.")), above_zero])
     years = WholeField(
-        _("Over how many years"), [InputRequired(_("Write a number.")), Between(1, 10)]
+        _("Over how many years"), [InputRequired(_("Write a number.")), InRange(1, 10)]
     )
     register_days = WholeField(
         _("Working days until it must be registered"),
-        [InputRequired(_("Write a number.")), Between(1, 260)],
+        [InputRequired(_("Write a number.")), InRange(1, 260)],
     )
 
     @classmethod
@@ -411,7 +411,7 @@ class SchemeForm(Form):
         return cls(obj=scheme)
 
 
-class EditSchemeForm(Edited, SchemeForm):
+class EditSchemeForm(VersionedForm, SchemeForm):
     """A legal basis as two people may change it at once."""
 
 

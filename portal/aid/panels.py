@@ -13,7 +13,7 @@ from portal.models import Actor, Organisation
 from portal.platform import language
 from portal.platform.cluster import today
 from portal.web import panels
-from portal.web.panels import AdminEntry, Line, Panel
+from portal.web.panels import AdminEntry, DeskItem, Panel
 
 ENTRY = AdminEntry(
     label=N_("Aid"),
@@ -22,14 +22,14 @@ ENTRY = AdminEntry(
     rank=3,
     may=policy.manages_ledger,
 )
-NO_RATE = Line(
+NO_RATE = DeskItem(
     title=Sentence(N_("Enter today’s exchange rate")),
     why=Sentence(
         N_("The portal has no rate from the last seven days. No aid is granted without one.")
     ),
     endpoint="aid.enter_rate",
 )
-NO_HISTORY = Line(
+NO_HISTORY = DeskItem(
     title=Sentence(N_("Confirm what companies were given before")),
     why=Sentence(N_("Until then they cannot get a place or help that counts as aid.")),
     endpoint="aid.index",
@@ -46,7 +46,7 @@ def of_organisation(
     return Panel(template="aid/panel.html", rank=60, context={"organisation": organisation})
 
 
-def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
+def task_lines(*, actor: Actor, now: datetime) -> Iterable[DeskItem]:
     """Ask the programme team who controls whom, and for what is due in the public register."""
     if not policy.manages_ledger(actor):
         return
@@ -58,7 +58,7 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
     if lacks_history:
         yield NO_HISTORY
     if first:
-        yield Line(
+        yield DeskItem(
             title=Sentence(N_("Grants to enter or correct in the public register: %(number)s"),
                            {"number": grants}),
             why=Sentence(N_("Download the lines, enter them there, and note that here.")),
@@ -66,14 +66,14 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
             due=datetime.combine(first, time(23, 59), ZoneInfo(language.zone())),
         )  # fmt: skip
     if places:
-        yield Line(
+        yield DeskItem(
             title=Sentence(N_("Enter what places were worth: %(number)s"), {"number": places}),
             why=Sentence(N_("Companies got these places, and their aid is not entered.")),
             endpoint="aid.index",
             values={"_anchor": "worth"},
         )  # fmt: skip
     if links:
-        yield Line(
+        yield DeskItem(
             title=Sentence(N_("Under one control? Links to judge: %(number)s"),
                            {"number": links}),
             why=Sentence(N_("Companies under one control share their ceilings of aid.")),

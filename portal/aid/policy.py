@@ -21,29 +21,29 @@ def manages_scheme(actor: Actor, _scheme: AidScheme) -> bool:
     return manages_ledger(actor)
 
 
-def enters(actor: Actor, organisation: Organisation) -> bool:
+def enters_aid(actor: Actor, organisation: Organisation) -> bool:
     """The programme team, except for an organisation of their own."""
     return manages_ledger(actor) and not actor.is_own(organisation.id)
 
 
-def declares(actor: Actor, organisation: Organisation) -> bool:
+def declares_aid(actor: Actor, organisation: Organisation) -> bool:
     """Those who bind the organisation, and the programme team."""
-    return actor.represents(organisation.id) or enters(actor, organisation)
+    return actor.represents(organisation.id) or enters_aid(actor, organisation)
 
 
-def takes_back(actor: Actor, entry: AidEntry) -> bool:
+def reverses_aid(actor: Actor, entry: AidEntry) -> bool:
     """The programme team, except from an organisation of their own."""
-    return enters(actor, entry.organisation)
+    return enters_aid(actor, entry.organisation)
 
 
 def lists_for_register(actor: Actor, entry: AidEntry) -> bool:
     """The programme team, except for an organisation of their own."""
-    return enters(actor, entry.organisation)
+    return enters_aid(actor, entry.organisation)
 
 
-def registers(actor: Actor, notice: AidNotice) -> bool:
+def registers_notice(actor: Actor, notice: AidNotice) -> bool:
     """The programme team, except for an organisation of their own."""
-    return enters(actor, notice.entry.organisation)
+    return enters_aid(actor, notice.entry.organisation)
 
 
 def judges_link(actor: Actor, link: ControlLink) -> bool:

@@ -16,7 +16,7 @@ from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
 from portal.platform.exchange_rates import EURO, is_quoted, rate_on, rate_to_compare, write_rate
 from portal.platform.language import translate_sentence
-from portal.web.forms.fields import DayField, MaxLength, Trimmed
+from portal.web.forms.fields import DayField, MaxLength, TrimmedField
 from portal.web.forms.form import BlankForm, Form
 
 #: A rate that differs by more than this share from the last known one is a typing error.
@@ -31,7 +31,7 @@ FAR_FROM_LAST = N_(
 )
 
 
-class EuroRate(Trimmed):
+class EuroRate(TrimmedField):
     """What one euro costs in kroner; `euro` is the number."""
 
     euro: Decimal | None = None
@@ -97,7 +97,7 @@ class RateForm(BlankForm):
         [InputRequired(_("Write a rate, such as 11.6480."))],
     )
     is_right = BooleanField(_("This rate is right, however far it is from the last"))
-    source = Trimmed(
+    source = TrimmedField(
         _("Who says so?"),
         [InputRequired(_("Write where the rate is from.")), MaxLength(LONGEST_TEXT)],
         description=_("Such as “European Central Bank”."),

@@ -89,10 +89,10 @@ def index() -> ResponseReturnValue:
 @sees(on=accounts.account)
 def account(organisation: Organisation) -> ResponseReturnValue:
     """Show what an organisation was given, and how much more it may get."""
-    actor, rooms = current_actor(), accounts.rooms(organisation, today=today(now=request_time()))
-    together = accounts.undertaking(organisation, rooms)
+    rooms = accounts.scheme_rooms(organisation, today=today(now=request_time()))
+    actor, together = current_actor(), accounts.undertaking(organisation, rooms)
     ids = [each.id for each, _is_confirmed in together]
-    signs, enters = actor.represents(organisation.id), policy.enters(actor, organisation)
+    signs, enters = actor.represents(organisation.id), policy.enters_aid(actor, organisation)
     return render_template(
         "aid/account.html",
         organisation=organisation,
@@ -107,12 +107,12 @@ def account(organisation: Organisation) -> ResponseReturnValue:
         granted_on_history=enters and queries.granted_on_history(organisation.id, ids),
         to_sign=accounts.places_to_sign(organisation, rooms) if signs else (),
         enters=enters,
-        declares=policy.declares(actor, organisation),
+        declares=policy.declares_aid(actor, organisation),
     )
 
 
 @bp.route("/organisations/<slug>/grant", methods=["GET", "POST"])
-@allows(policy.enters, on=accounts.account, form=GrantForm)
+@allows(policy.enters_aid, on=accounts.account, form=GrantForm)
 def grant(organisation: Organisation, form: GrantForm) -> ResponseReturnValue:
     """Grant aid for something that has no page of its own."""
     if not form.accepted:
@@ -133,7 +133,7 @@ def grant(organisation: Organisation, form: GrantForm) -> ResponseReturnValue:
 
 
 @bp.route("/organisations/<slug>/earlier", methods=["GET", "POST"])
-@allows(policy.enters, on=accounts.account, form=FormerPlaceForm)
+@allows(policy.enters_aid, on=accounts.account, form=FormerPlaceForm)
 def enter_earlier(organisation: Organisation, form: FormerPlaceForm) -> ResponseReturnValue:
     """Enter what an organisation was given before."""
     if not form.accepted:
@@ -164,7 +164,7 @@ def warn_if_settled(place: Participation | None) -> None:
 
 
 @bp.route("/organisations/<slug>/declare", methods=["GET", "POST"])
-@allows(policy.declares, on=accounts.account, form=DeclaredAidForm)
+@allows(policy.declares_aid, on=accounts.account, form=DeclaredAidForm)
 def declare(organisation: Organisation, form: DeclaredAidForm) -> ResponseReturnValue:
     """Declare what an organisation was given by others."""
     if not form.accepted:
@@ -226,7 +226,7 @@ def enter_list(form: EarlierListForm) -> ResponseReturnValue:
 
 
 @bp.post("/organisations/<slug>/history")
-@allows(policy.enters, on=accounts.account, form=Form)
+@allows(policy.enters_aid, on=accounts.account, form=Form)
 def confirm_history(organisation: Organisation, form: Form) -> ResponseReturnValue:
     """Say that all earlier aid of an organisation is entered."""
     seen, actor = request.form.get("seen"), current_actor()
@@ -240,7 +240,7 @@ def confirm_history(organisation: Organisation, form: Form) -> ResponseReturnVal
 
 
 @bp.post("/organisations/<slug>/history/reopen")
-@allows(policy.enters, on=accounts.account, form=Form)
+@allows(policy.enters_aid, on=accounts.account, form=Form)
 def reopen_history(organisation: Organisation, form: Form) -> ResponseReturnValue:
     """Take back that all earlier aid of an organisation is entered."""
     undertakings.reopen_history(organisation, actor=current_actor(), now=request_time())
@@ -249,7 +249,7 @@ def reopen_history(organisation: Organisation, form: Form) -> ResponseReturnValu
 
 
 @bp.route("/organisations/<slug>/industry", methods=["GET", "POST"])
-@allows(policy.enters, on=accounts.account, form=IndustryForm)
+@allows(policy.enters_aid, on=accounts.account, form=IndustryForm)
 def correct_industry(organisation: Organisation, form: IndustryForm) -> ResponseReturnValue:
     """Correct the industry code of an organisation, which the public register wants."""
     if not form.accepted:
@@ -271,7 +271,7 @@ def notice(entry: AidEntry) -> ResponseReturnValue:
 
 
 @bp.route("/entries/<uuid:id>/take-back", methods=["GET", "POST"])
-@allows(policy.takes_back, on=accounts.entry, form=TakeBackForm)
+@allows(policy.reverses_aid, on=accounts.entry, form=TakeBackForm)
 def take_back(entry: AidEntry, form: TakeBackForm) -> ResponseReturnValue:
     """Take back a part of a grant, or all of it."""
     if not form.accepted:
@@ -298,7 +298,7 @@ def list_for_register(entry: AidEntry, form: Form) -> ResponseReturnValue:
 
 
 @bp.route("/entries/<uuid:id>/registered", methods=["GET", "POST"], endpoint="registered")
-@allows(policy.registers, on=accounts.notice, form=RegisteredForm)
+@allows(policy.registers_notice, on=accounts.notice, form=RegisteredForm)
 def note_registered(notice: AidNotice, form: RegisteredForm) -> ResponseReturnValue:
     """Note that a grant is in the public register."""
     if not form.accepted:
@@ -319,7 +319,7 @@ def note_registered(notice: AidNotice, form: RegisteredForm) -> ResponseReturnVa
 
 
 @bp.post("/entries/<uuid:id>/not-registered")
-@allows(policy.registers, on=accounts.notice, form=Form)
+@allows(policy.registers_notice, on=accounts.notice, form=Form)
 def not_registered(notice: AidNotice, form: Form) -> ResponseReturnValue:
     """Take back that a grant is in the public register."""
     ledger.note_not_registered(notice, actor=current_actor(), now=request_time())
@@ -337,7 +337,7 @@ def register_lines() -> ResponseReturnValue:
 
 
 @bp.route("/organisations/<slug>/control", methods=["GET", "POST"])
-@allows(policy.enters, on=accounts.account, form=LinkForm)
+@allows(policy.enters_aid, on=accounts.account, form=LinkForm)
 def add_link(organisation: Organisation, form: LinkForm) -> ResponseReturnValue:
     """Say which company controls an organisation."""
     if not form.accepted:

@@ -47,7 +47,6 @@ class Commands(AppGroup):
         return command
 
 
-@migrate.configure
 def refuse_drafts_in_package(config: Config) -> Config:
     """Keep an installed portal's migrations as they came: a draft would outlive an upgrade."""
     context = click.get_current_context(silent=True)
@@ -57,6 +56,9 @@ def refuse_drafts_in_package(config: Config) -> Config:
             "Migrations are written in a checkout. `portal prepare` brings the database up to date."
         )
     return config
+
+
+migrate.configure(refuse_drafts_in_package)
 
 
 def init_app(app: Flask) -> None:

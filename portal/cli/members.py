@@ -105,7 +105,7 @@ def renew_members(
     """Renew the memberships whose last day lies between two days, as YYYY-MM-DD."""
     schema.require_tables()
     with transaction(writing=False):
-        actor = somebody(by)
+        actor = acting_staff(by)
     renew(first.date(), last.date(), code, dry_run=dry_run, actor=actor)
 
 
@@ -184,10 +184,12 @@ def say_plan(plan: Plan) -> None:
     for step in plan.steps:
         click.echo(f"Row {number}: {translate_sentence(step)}")
     for finding in plan.findings:
-        click.echo(f"Row {number}, {wrong(translate(LABELS.get(finding.field, '')), finding)}")
+        click.echo(
+            f"Row {number}, {finding_text(translate(LABELS.get(finding.field, '')), finding)}"
+        )
 
 
-def wrong(name: str, finding: Finding) -> str:
+def finding_text(name: str, finding: Finding) -> str:
     """Write what is wrong with a field."""
     typed = f" “{finding.typed}”" if finding.typed else ""
     return f"{name}{typed}: {translate_sentence(finding.reason)}"
@@ -196,7 +198,7 @@ def wrong(name: str, finding: Finding) -> str:
 def bring_in(table: Table, by: str | None, people_below: str | None) -> None:
     """Take the list in, check it, and write it: what is cut short here, the worker finishes."""
     with transaction():
-        now, actor = clock.now(), somebody(by)
+        now, actor = clock.now(), acting_staff(by)
         row = service.upload(table, actor=actor, now=now)
         defaults = row.defaults | ({"unnamed": people_below} if people_below else {})
         service.match(row, row.columns, defaults, actor=actor, now=now)
@@ -213,7 +215,7 @@ def bring_in(table: Table, by: str | None, people_below: str | None) -> None:
     report(id)
 
 
-def somebody(by: str | None) -> Actor:
+def acting_staff(by: str | None) -> Actor:
     """Find in whose name the list is brought in; without an address the one administrator."""
     now = clock.now()
     staff = queries.select_importers(now=now)
@@ -247,7 +249,7 @@ def report(id: UUID) -> None:
         row = db.session.get_one(MemberImport, id)
         for each in queries.refused_rows(row):
             for heading, finding in preview_row(each, row).findings:
-                click.echo(f"Row {each.number}, {wrong(heading, finding)}")
+                click.echo(f"Row {each.number}, {finding_text(heading, finding)}")
         warn_of_unconfirmed(row.defaults.get("unconfirmed", ()))
         tallies = row.tallies
         refused = tallies.get("wrong", 0) + tallies.get("refused", 0)

@@ -55,7 +55,9 @@ def make_ready(settings: Settings) -> str:
     if settings.files_folder:
         make_private(settings.files_folder, "FILES_URL")
     with lock_instance(settings):
-        static_compression.make(statics.worth_compressing(), settings.instance / "compressed")
+        static_compression.make_copies(
+            statics.worth_compressing(), settings.instance / "compressed"
+        )
         fill(settings)
         return welcome(settings)
 

@@ -73,8 +73,12 @@ class Missing(Exception):
     """Nothing of that name is here, or nothing that this person may know of."""
 
 
-def present(found: T | None) -> T:
+def require_found(found: T | None) -> T:
     """Insist that a search found something."""
     if found is None:
         raise Missing
     return found
+
+
+#: The name of earlier versions, which other programs may use.
+present = require_found

@@ -18,7 +18,7 @@ __all__ = ["init_app", "jobs"]
 def init_app(app: Flask) -> None:
     """Open the room."""
     for actions in (EventAction, DelegateAction, FeedAction):
-        audit.learn(actions)
+        audit.register_actions(actions)
     for kind in (Registration, Delegate):
         audit.name_subjects(kind, lambda row: Bilingual.of(row.event, "title"))
     for name, write in FILTERS.items():
@@ -40,5 +40,5 @@ FILTERS: dict[str, Callable[..., object]] = {
     "price": tickets.price,
     "quota_names": tickets.quota_names,
     "registration_term": events.registration_term,
-    "room": tickets.room,
+    "room": tickets.availability_text,
 }

@@ -7,7 +7,7 @@ from typing import TypeVar
 from uuid import UUID
 
 from portal.core import clock
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.events import checks
 from portal.events.queries import due
 from portal.events.service import notifications, reminders, waiting_list
@@ -75,4 +75,4 @@ def audit() -> None:
 
 def on_row(model: type[T], action: Callable[..., object], *, now: datetime) -> jobs.RowAction:
     """Return what finds a row by its id, without a permission check, and applies an action."""
-    return lambda id: action(present(db.session.get(model, id)), now=now)
+    return lambda id: action(require_found(db.session.get(model, id)), now=now)

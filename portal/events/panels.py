@@ -16,7 +16,7 @@ from portal.events.service.events import PICTURE_OWNER
 from portal.models import Actor, Delegate, DelegateState, Organisation, ResultRow
 from portal.web import files, navigation, panels
 from portal.web.navigation import Item
-from portal.web.panels import AdminEntry, Line, Panel
+from portal.web.panels import AdminEntry, DeskItem, Panel
 
 ON_HOME, BESIDE_DESK = 4, 5
 ENTRY = AdminEntry(
@@ -103,7 +103,7 @@ def addresses(*, now: datetime) -> Iterable[str]:
         yield url_for("events.event", slug=slug)
 
 
-def desk_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
+def desk_lines(*, actor: Actor, now: datetime) -> Iterable[DeskItem]:
     """Return what waits for this person: one statement, for staff one more."""
     if actor.verified:
         for delegate in desk.own_places(actor=actor, now=now):
@@ -120,10 +120,10 @@ def event_values(event: object, **more: object) -> dict[str, object]:
     return {"event": Bilingual.of(event, "title"), **more}
 
 
-def offer_line(delegate: Delegate) -> Line:
+def offer_line(delegate: Delegate) -> DeskItem:
     """Return the line about an offered place."""
     values = event_values(delegate.event, name=delegate.name)
-    return Line(
+    return DeskItem(
         title=Sentence(ACCEPT[0], values),
         why=Sentence(ACCEPT[1]),
         endpoint="events.delegate",
@@ -132,11 +132,11 @@ def offer_line(delegate: Delegate) -> Line:
     )
 
 
-def place_line(delegate: Delegate, *, now: datetime) -> Line:
+def place_line(delegate: Delegate, *, now: datetime) -> DeskItem:
     """Return the line about an event that somebody goes to."""
     event = delegate.event
     values = event_values(event, place=event.place, when=InZone(event.starts_at, event.zone))
-    return Line(
+    return DeskItem(
         title=Sentence(GO[0], values),
         why=Sentence(GO[1], values),
         endpoint="events.delegate",
@@ -146,7 +146,7 @@ def place_line(delegate: Delegate, *, now: datetime) -> Line:
     )
 
 
-def lines_to_decide(row: Any, *, now: datetime) -> Iterator[Line]:
+def lines_to_decide(row: Any, *, now: datetime) -> Iterator[DeskItem]:
     """Return the lines about an event that staff have to decide something for."""
     if row.requested:
         yield staff_line(APPROVE, row, number=row.requested, state=DelegateState.REQUESTED)
@@ -154,7 +154,7 @@ def lines_to_decide(row: Any, *, now: datetime) -> Iterator[Line]:
     if row.waiting and by_hand:
         yield staff_line(BY_HAND, row, number=row.waiting, state=DelegateState.WAITLISTED)
     if row.outsiders:
-        yield Line(
+        yield DeskItem(
             title=Sentence(OUTSIDER[0], event_values(row, organisations=row.outsiders)),
             why=Sentence(OUTSIDER[1]),
             endpoint="events.delegates",
@@ -163,7 +163,7 @@ def lines_to_decide(row: Any, *, now: datetime) -> Iterator[Line]:
         )
 
 
-def lines_of_ends(row: ResultRow, *, now: datetime) -> Iterator[Line]:
+def lines_of_ends(row: ResultRow, *, now: datetime) -> Iterator[DeskItem]:
     """Return the lines about what ends soon by itself: offers, and the time to register."""
     if row.next_end:
         offers = staff_line(EXPIRE, row, number=row.offered, state=DelegateState.OFFERED)
@@ -171,7 +171,7 @@ def lines_of_ends(row: ResultRow, *, now: datetime) -> Iterator[Line]:
     closes = row.registration_closes_at
     if now < closes <= now + desk.CLOSES_SOON:
         values = event_values(row, when=InZone(closes, row.zone))
-        yield Line(
+        yield DeskItem(
             title=Sentence(CLOSES[0], values),
             why=Sentence(CLOSES[1], values),
             endpoint="events.delegates",
@@ -183,11 +183,11 @@ def lines_of_ends(row: ResultRow, *, now: datetime) -> Iterator[Line]:
 
 def staff_line(
     words: tuple[str, str], row: ResultRow, *, number: int, state: DelegateState
-) -> Line:
+) -> DeskItem:
     """Return a line that leads to the delegates of an event in one state."""
     several = f"{desk.MANY}+" if number > desk.MANY else str(number)
     values = event_values(row, number=several)
-    return Line(
+    return DeskItem(
         title=Sentence(words[0], values),
         why=Sentence(words[1], values),
         endpoint="events.delegates",

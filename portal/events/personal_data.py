@@ -36,7 +36,7 @@ STILL_THEIRS = Registration.organisation_id.is_(None) | still_belongs(
 OF_COMPANY = N_("The registration is the organisation’s. The note goes.")
 
 
-def theirs(whose: DataSubject) -> ColumnElement[bool]:
+def own_places(whose: DataSubject) -> ColumnElement[bool]:
     """Return the condition for somebody's places at events, also of those nobody claimed yet.
 
     One that they gave up names them, by an address of then, until a colleague gets it.
@@ -69,7 +69,7 @@ HOLDINGS = (
         label=N_("Places at events"),
         model=Delegate,
         keys=(Delegate.person_id,),
-        belongs_to=theirs,
+        belongs_to=own_places,
         exported=(
             EVENT_TITLE.label("event"), Event.starts_at,
             Delegate.organisation_name.label("organisation"), Delegate.name, Delegate.email,

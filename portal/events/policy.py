@@ -18,7 +18,7 @@ def event_staff(actor: Actor) -> bool:
     return actor.works_on(StaffRole.EVENTS)
 
 
-def runs(actor: Actor, _event: Event) -> bool:
+def manages_event(actor: Actor, _event: Event) -> bool:
     """Staff who look after events."""
     return event_staff(actor)
 
@@ -33,7 +33,7 @@ def manages_ticket(actor: Actor, _ticket: TicketType) -> bool:
     return event_staff(actor)
 
 
-def registers(actor: Actor, _event: Event) -> bool:
+def registers_at_event(actor: Actor, _event: Event) -> bool:
     """Everybody who belongs to an organisation, and staff on its behalf."""
     return bool(actor.standings) or event_staff(actor)
 
@@ -48,7 +48,7 @@ def reads_terms(_actor: Actor, _event: Event) -> bool:
     return True
 
 
-def registers_for(actor: Actor, _sheet: object) -> bool:
+def registers_on_behalf(actor: Actor, _sheet: object) -> bool:
     """Staff who look after events, for an organisation that is on the phone."""
     return event_staff(actor)
 
@@ -58,12 +58,12 @@ def registers_colleagues(actor: Actor, organisation_id: UUID | None) -> bool:
     return actor.represents(organisation_id) or event_staff(actor)
 
 
-def registers_from(actor: Actor, organisation_id: UUID) -> bool:
+def registers_own_people(actor: Actor, organisation_id: UUID) -> bool:
     """Everybody who belongs to the organisation, and staff on its behalf."""
     return actor.belongs_to(organisation_id) or event_staff(actor)
 
 
-def looks_after(actor: Actor, _delegate: Delegate) -> bool:
+def manages_delegate(actor: Actor, _delegate: Delegate) -> bool:
     """Staff who look after events."""
     return event_staff(actor)
 
@@ -75,20 +75,20 @@ def is_the_portal(actor: Actor, _delegate: Delegate) -> bool:
 
 def portal_or_staff(actor: Actor, delegate: Delegate) -> bool:
     """The portal when a place becomes free, and staff who look after events."""
-    return actor is PORTAL or looks_after(actor, delegate)
+    return actor is PORTAL or manages_delegate(actor, delegate)
 
 
-def binds(actor: Actor, delegate: Delegate) -> bool:
+def binds_delegate(actor: Actor, delegate: Delegate) -> bool:
     """Those who bind the delegate's organisation, and staff on its behalf."""
     return actor.represents(delegate.organisation_id) or event_staff(actor)
 
 
-def speaks_for(actor: Actor, delegate: Delegate) -> bool:
+def speaks_for_delegate(actor: Actor, delegate: Delegate) -> bool:
     """The delegate, those who bind the organisation, and staff on its behalf."""
     is_it = delegate.person_id is not None and delegate.person_id == actor.id
-    return is_it or binds(actor, delegate)
+    return is_it or binds_delegate(actor, delegate)
 
 
-def answers(actor: Actor, delegate: Delegate) -> bool:
+def answers_for_delegate(actor: Actor, delegate: Delegate) -> bool:
     """Those who speak for the delegate, and the portal for whoever has our letter to them."""
-    return actor is PORTAL or speaks_for(actor, delegate)
+    return actor is PORTAL or speaks_for_delegate(actor, delegate)

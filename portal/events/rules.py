@@ -95,7 +95,7 @@ def offers_end(event: Event) -> datetime:
     return event.offers_end_at or event.registration_closes_at
 
 
-def promotes(event: Event, *, now: datetime) -> bool:
+def promotes_automatically(event: Event, *, now: datetime) -> bool:
     """Tell whether free places go to those who wait by themselves at this moment."""
     offers = event.registration_opens_at <= now < offers_end(event)
     return offers and not event.promotion_paused and not_held(event, now=now) is None
@@ -166,7 +166,7 @@ def takes_guests(event: Event, tickets: Iterable[TicketType]) -> bool:
     return event.open_to_all and any(map(is_open_to_guests, tickets))
 
 
-def lacks(event: Event, *, now: datetime) -> list[Sentence]:
+def publishing_obstacles(event: Event, *, now: datetime) -> list[Sentence]:
     """Return everything that keeps an event from being published, in the order to mend it."""
     reasons = []
     if not event.tickets:
@@ -184,10 +184,10 @@ def lacks(event: Event, *, now: datetime) -> list[Sentence]:
 
 def not_ready(event: Event, *, now: datetime) -> Sentence | None:
     """Say what lacks first before an event can be published."""
-    return next(iter(lacks(event, now=now)), None)
+    return next(iter(publishing_obstacles(event, now=now)), None)
 
 
-def over(event: Event, *, now: datetime) -> Sentence | None:
+def why_over(event: Event, *, now: datetime) -> Sentence | None:
     """Say that an event is over, which then cannot be cancelled or moved."""
     return IS_OVER if now >= event.ends_at else None
 
@@ -225,7 +225,7 @@ def link_purpose(email: str) -> str:
     return f"see the registration of {email}"
 
 
-def unacceptable(delegate: Delegate, *, now: datetime) -> Sentence | None:
+def why_unacceptable(delegate: Delegate, *, now: datetime) -> Sentence | None:
     """Say why an offered place cannot be taken: the event is over, or the offer has ended."""
     return too_late(delegate, now=now) or why_expired(delegate, now=now)
 
@@ -254,7 +254,7 @@ def too_old(pending: UnconfirmedRegistration, *, now: datetime) -> Sentence | No
     return None
 
 
-def reminds(offered_at: datetime, until: datetime, *, now: datetime) -> bool:
+def should_remind(offered_at: datetime, until: datetime, *, now: datetime) -> bool:
     """Tell whether to remind of an offer; not if it was made only recently."""
     soon = until - OFFER_ENDS_SOON
     return offered_at < soon <= now < until

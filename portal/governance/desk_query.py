@@ -23,7 +23,7 @@ from sqlalchemy import (
 from portal.extensions import db
 from portal.models import Actor
 from portal.models.base import Moment, PersonName
-from portal.web.panels import Line
+from portal.web.panels import DeskItem
 
 #: A desk shows no more of one kind.
 MOST = 30
@@ -70,7 +70,7 @@ class DeskLineKind:
 
     key: str
     rows: DeskRowsQuery
-    line: Callable[[DeskRow], Line]
+    line: Callable[[DeskRow], DeskItem]
 
 
 PARTS: dict[str, DeskLineKind] = {}
@@ -88,7 +88,7 @@ def columns(**expressions: object) -> Sequence[ColumnElement[Any]]:
     return [(typed_columns | empty)[name].label(name) for name in TYPES]
 
 
-def desk_lines(*, actor: Actor, now: datetime) -> Iterator[Line]:
+def desk_lines(*, actor: Actor, now: datetime) -> Iterator[DeskItem]:
     """Yield what the room has for this person: at most one statement."""
     selects = []
     for part in PARTS.values():

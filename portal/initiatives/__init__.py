@@ -15,7 +15,7 @@ __all__ = ["init_app", "jobs"]
 def init_app(app: Flask) -> None:
     """Register the pages, panels, jobs and audit actions of the room."""
     for actions in (InitiativeAction, HelpAction):
-        audit.learn(actions)
+        audit.register_actions(actions)
     audit.name_subjects(HelpRequest, lambda row: Bilingual.of(row.item, "name"))
     panels.init_app()
     searchable.init_app()

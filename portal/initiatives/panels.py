@@ -17,14 +17,14 @@ from portal.platform import language
 from portal.platform.cluster import today
 from portal.web import files, navigation, panels
 from portal.web.navigation import Item
-from portal.web.panels import AdminEntry, Line, Panel
+from portal.web.panels import AdminEntry, DeskItem, Panel
 
 ENTRY = AdminEntry(
     label=N_("Requests for help"),
     about=N_("What companies ask initiatives and the office for, and what they got."),
     endpoint="initiatives.help_requests",
     rank=4,
-    may=policy.office,
+    may=policy.programme_staff,
 )
 #: What stands on the desk of a company, by how far its request is: what, and what to do.
 OF_COMPANY = {
@@ -103,7 +103,7 @@ def init_app() -> None:
     hook_into(panels.ADMINISTRATION, ENTRY)
 
 
-def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
+def task_lines(*, actor: Actor, now: datetime) -> Iterable[DeskItem]:
     """Return what waits for this person, and what they wait for: one statement."""
     if actor.verified:
         day = today(now=now)
@@ -114,12 +114,12 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
                 yield request_line(row, actor=actor, today=day)
 
 
-def request_line(row: ResultRow, *, actor: Actor, today: date) -> Line:
+def request_line(row: ResultRow, *, actor: Actor, today: date) -> DeskItem:
     """Return the line about a request, for the company or for those who answer."""
     ours = row.whose == request_queries.ASKED_BY_US
     title, why = (OF_COMPANY if ours else OF_TEAM)[row.state]
     is_new = row.state is HelpState.ASKED
-    stuck = row.unknown and is_new and not policy.office(actor)
+    stuck = row.unknown and is_new and not policy.programme_staff(actor)
     if row.unknown and is_new:
         why = WAITS_FOR_OFFICE if stuck else AID_UNKNOWN
     elif is_new and row.due_on < today:
@@ -127,7 +127,7 @@ def request_line(row: ResultRow, *, actor: Actor, today: date) -> Line:
     if ours and row.state is HelpState.OFFERED:
         stuck = not actor.represents(row.organisation_id)
     values = values_of(row)
-    return Line(
+    return DeskItem(
         title=Sentence(title, values),
         why=Sentence(why, values),
         endpoint="initiatives.help_request",
@@ -138,10 +138,10 @@ def request_line(row: ResultRow, *, actor: Actor, today: date) -> Line:
     )
 
 
-def contract_line(row: ResultRow, *, today: date) -> Line:
+def contract_line(row: ResultRow, *, today: date) -> DeskItem:
     """Return the line about a contract that ends soon, or has ended."""
     title, why = ENDED if row.due_on < today else ENDS
-    return Line(
+    return DeskItem(
         title=Sentence(title, values_of(row)),
         why=Sentence(why, values_of(row)),
         endpoint="initiatives.edit_contract",
@@ -174,7 +174,7 @@ def of_organisation(
     organisation: Organisation, *, actor: Actor | None, now: datetime
 ) -> Panel | None:
     """Show its own people and the programme team what an organisation was given."""
-    if actor is None or not (policy.office(actor) or actor.belongs_to(organisation.id)):
+    if actor is None or not (policy.programme_staff(actor) or actor.belongs_to(organisation.id)):
         return None
     requests = request_queries.latest_help(organisation.id)
     if not requests:

@@ -22,58 +22,58 @@ class PartOfInitiative(Protocol):
         """The initiative that it is a part of."""
 
 
-def office(actor: Actor) -> bool:
+def programme_staff(actor: Actor) -> bool:
     """The programme team."""
     return actor.works_on(StaffRole.PROGRAMMES)
 
 
-def runs(actor: Actor, _initiative: Initiative) -> bool:
+def manages_initiative(actor: Actor, _initiative: Initiative) -> bool:
     """The programme team."""
-    return office(actor)
+    return programme_staff(actor)
 
 
-def works_in(actor: Actor, initiative: Initiative | None) -> bool:
+def works_in_initiative(actor: Actor, initiative: Initiative | None) -> bool:
     """Everybody of the initiative, and the programme team."""
-    return office(actor) or role_in(initiative, actor=actor) is not None
+    return programme_staff(actor) or role_in(initiative, actor=actor) is not None
 
 
-def leads(actor: Actor, initiative: Initiative | None) -> bool:
+def leads_initiative(actor: Actor, initiative: Initiative | None) -> bool:
     """Those who lead the initiative, and the programme team."""
-    return office(actor) or role_in(initiative, actor=actor) is InitiativeRole.LEAD
+    return programme_staff(actor) or role_in(initiative, actor=actor) is InitiativeRole.LEAD
 
 
 def leads_part(actor: Actor, part: PartOfInitiative) -> bool:
     """Those who lead the initiative, and the programme team."""
-    return leads(actor, part.initiative)
+    return leads_initiative(actor, part.initiative)
 
 
 def manages_contract(actor: Actor, contract: InitiativeContract) -> bool:
     """Those who lead the initiative, and the programme team."""
-    return leads(actor, contract.partner.initiative)
+    return leads_initiative(actor, contract.partner.initiative)
 
 
 def manages_item(actor: Actor, item: CatalogueItem) -> bool:
     """Those who lead the initiative that offers it, and the programme team."""
-    return leads(actor, item.initiative)
+    return leads_initiative(actor, item.initiative)
 
 
-def asks(actor: Actor, _item: CatalogueItem) -> bool:
+def requests_help(actor: Actor, _item: CatalogueItem) -> bool:
     """People with a confirmed address who belong to an organisation."""
     return actor.verified and bool(actor.standings)
 
 
-def answers(actor: Actor, request: HelpRequest) -> bool:
+def answers_request(actor: Actor, request: HelpRequest) -> bool:
     """Those who were asked, and the programme team, but not for an organisation of their own."""
-    return works_in(actor, request.item.initiative) and not actor.belongs_to(
+    return works_in_initiative(actor, request.item.initiative) and not actor.belongs_to(
         request.organisation_id
     )
 
 
-def speaks(actor: Actor, request: HelpRequest) -> bool:
+def is_of_requester(actor: Actor, request: HelpRequest) -> bool:
     """Everybody of the company that asked."""
     return actor.belongs_to(request.organisation_id)
 
 
-def binds(actor: Actor, request: HelpRequest) -> bool:
+def binds_requester(actor: Actor, request: HelpRequest) -> bool:
     """Whoever may bind the company that asked."""
     return actor.represents(request.organisation_id)

@@ -29,7 +29,7 @@ from portal.web.navigation import Item
 def init_app(app: Flask) -> None:
     """Register the blueprint and all that the members package adds to the app."""
     app.register_blueprint(bp)
-    audit.learn(MemberAction)
+    audit.register_actions(MemberAction)
     accounts.init_app(app)
     organisations.init_app()
     memberships.init_app(app)

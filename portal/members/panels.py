@@ -23,10 +23,10 @@ from portal.members.privacy.queries import open_requests
 from portal.models import Actor
 from portal.platform import cluster, language
 from portal.platform.cluster import end_of_day
-from portal.web.panels import Line, Panel
+from portal.web.panels import DeskItem, Panel
 
 
-def task_lines(*, actor: Actor, now: datetime) -> Iterator[Line]:
+def task_lines(*, actor: Actor, now: datetime) -> Iterator[DeskItem]:
     """Say what waits for this person in our room: at most three statements."""
     if not actor.verified:
         yield confirm_address()
@@ -36,28 +36,28 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterator[Line]:
         yield from renewal_lines(actor=actor, now=now)
 
 
-def confirm_address() -> Line:
+def confirm_address() -> DeskItem:
     """Ask somebody to prove their address."""
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Confirm your e-mail address")),
         why=Sentence(N_("We sent you an e-mail. Until you press its button you can only look.")),
         endpoint="members.confirm_address",
     )
 
 
-def no_organisation(_task: DeskTask) -> Line:
+def no_organisation(_task: DeskTask) -> DeskItem:
     """Invite somebody to register their organisation."""
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Register your organisation")),
         why=Sentence(N_("Then you can apply for it and invite your colleagues.")),
         endpoint="members.new_organisation",
     )
 
 
-def join_request_line(task: DeskTask) -> Line:
+def join_request_line(task: DeskTask) -> DeskItem:
     """Point to a request to join."""
     words = {"name": task.name, "organisation": task.slug}
-    return Line(
+    return DeskItem(
         title=Sentence(N_("%(name)s asks to join %(organisation)s"), words),
         why=Sentence(N_("Let them join if you know them; decline if you do not.")),
         endpoint="members.answer_request",
@@ -66,9 +66,9 @@ def join_request_line(task: DeskTask) -> Line:
     )
 
 
-def asked_to_join_line(task: DeskTask) -> Line:
+def asked_to_join_line(task: DeskTask) -> DeskItem:
     """Tell somebody that the organisation which they asked to join has not answered."""
-    return Line(
+    return DeskItem(
         title=Sentence(N_("You asked to join %(name)s"), {"name": task.name}),
         why=Sentence(N_("Its administrator answers, and you get an e-mail.")),
         endpoint="members.withdraw_request",
@@ -78,9 +78,9 @@ def asked_to_join_line(task: DeskTask) -> Line:
     )
 
 
-def privacy_request_line(task: DeskTask) -> Line:
+def privacy_request_line(task: DeskTask) -> DeskItem:
     """Point staff to what somebody asks about their own data."""
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Answer %(name)s, who asks about their own data"), {"name": task.name}),
         why=Sentence(N_("We owe an answer within a calendar month.")),
         endpoint="members.privacy_request",
@@ -89,9 +89,9 @@ def privacy_request_line(task: DeskTask) -> Line:
     )
 
 
-def invitation_line(task: DeskTask) -> Line:
+def invitation_line(task: DeskTask) -> DeskItem:
     """Point somebody to an invitation."""
-    return Line(
+    return DeskItem(
         title=Sentence(N_("You are invited to join %(name)s"), {"name": task.name}),
         why=Sentence(N_("Accept the invitation or decline it.")),
         endpoint="members.invitation",
@@ -100,11 +100,11 @@ def invitation_line(task: DeskTask) -> Line:
     )
 
 
-def succession_line(task: DeskTask) -> Line:
+def succession_line(task: DeskTask) -> DeskItem:
     """Point to a role that needs somebody new."""
     slug, _break, organisation = task.slug.partition("\n")
     words = {"who": task.name, "organisation": organisation}
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Name a successor for %(who)s at %(organisation)s"), words),
         why=Sentence(N_("Choose a colleague or invite one.")),
         endpoint="members.hand_over",
@@ -113,9 +113,9 @@ def succession_line(task: DeskTask) -> Line:
     )
 
 
-def identity_proposal_line(task: DeskTask) -> Line:
+def identity_proposal_line(task: DeskTask) -> DeskItem:
     """Point staff to a change that an organisation proposes."""
-    return Line(
+    return DeskItem(
         title=Sentence(N_("%(name)s asks for another name or number"), {"name": task.name}),
         why=Sentence(N_("Compare it with the register, then make the change or decline it.")),
         endpoint="members.proposal",
@@ -124,9 +124,9 @@ def identity_proposal_line(task: DeskTask) -> Line:
     )
 
 
-def application_line(task: DeskTask) -> Line:
+def application_line(task: DeskTask) -> DeskItem:
     """Point staff to an application for membership that waits for their answer."""
-    return Line(
+    return DeskItem(
         title=Sentence(N_("%(name)s applies for membership"), {"name": task.name}),
         why=Sentence(N_("They are promised an answer by %(day)s."), {"day": day_of(task.at)}),
         endpoint="members.handle_joining",
@@ -135,11 +135,11 @@ def application_line(task: DeskTask) -> Line:
     )
 
 
-def renewals_line(task: DeskTask) -> Line:
+def renewals_line(task: DeskTask) -> DeskItem:
     """Point staff to the members whose next year nobody has entered."""
     title = N_("Renew one membership") if task.slug == "1" else N_("Renew %(number)s memberships")
     first = date.fromisoformat(task.name)
-    return Line(
+    return DeskItem(
         title=Sentence(title, {"number": task.slug}),
         why=Sentence(N_("You see who it is before anything is renewed.")),
         endpoint="members.new_renewals",
@@ -149,13 +149,13 @@ def renewals_line(task: DeskTask) -> Line:
 
 def own_application_line(
     title: str, why: str, *, waits: bool, due: bool
-) -> Callable[[DeskTask], Line]:
+) -> Callable[[DeskTask], DeskItem]:
     """Return what points people to the application of their organisation in one state."""
 
-    def make_line(task: DeskTask) -> Line:
+    def make_line(task: DeskTask) -> DeskItem:
         """Make the line of one application."""
         gaps = {"name": task.name, "day": day_of(task.at)}
-        return Line(
+        return DeskItem(
             title=Sentence(title, gaps),
             why=Sentence(why, gaps),
             endpoint="members.joining",
@@ -202,9 +202,9 @@ GOING = {
 }
 
 
-def domain_offer_line(task: DeskTask) -> Line:
+def domain_offer_line(task: DeskTask) -> DeskItem:
     """Offer somebody new to ask for a place where they have an address."""
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Ask to join %(name)s"), {"name": task.name}),
         why=Sentence(N_("Your address is at its domain. Its administrator answers.")),
         endpoint="members.ask_by_domain",
@@ -212,12 +212,14 @@ def domain_offer_line(task: DeskTask) -> Line:
     )
 
 
-def line_for(title: str, why: str, endpoint: str, *, by: str = "id") -> Callable[[DeskTask], Line]:
+def line_for(
+    title: str, why: str, endpoint: str, *, by: str = "id"
+) -> Callable[[DeskTask], DeskItem]:
     """Return what points to one thing that waits, found by its id or by the organisation’s slug."""
 
-    def make_line(task: DeskTask) -> Line:
+    def make_line(task: DeskTask) -> DeskItem:
         """Make the line of one thing."""
-        return Line(
+        return DeskItem(
             title=Sentence(title, {"name": task.name, "domain": task.name}),
             why=Sentence(why),
             endpoint=endpoint,
@@ -228,9 +230,9 @@ def line_for(title: str, why: str, endpoint: str, *, by: str = "id") -> Callable
     return make_line
 
 
-def first_step(title: str, why: str, endpoint: str) -> Callable[[DeskTask], Line]:
+def first_step(title: str, why: str, endpoint: str) -> Callable[[DeskTask], DeskItem]:
     """Return what points a new administrator to something that the portal needs first."""
-    return lambda task: Line(
+    return lambda task: DeskItem(
         title=Sentence(title), why=Sentence(why), endpoint=endpoint, since=task.at
     )
 
@@ -327,7 +329,7 @@ OTHERS_RENEW = N_(
 )
 
 
-def renewal_lines(*, actor: Actor, now: datetime) -> Iterator[Line]:
+def renewal_lines(*, actor: Actor, now: datetime) -> Iterator[DeskItem]:
     """Tell an organisation's people when its membership runs out."""
     today = cluster.today(now=now)
     for row in desk.last_periods(actor=actor, until=today + RENEWAL_NOTICE, now=now):
@@ -336,7 +338,7 @@ def renewal_lines(*, actor: Actor, now: datetime) -> Iterator[Line]:
         waits = is_over and not row.has_asked
         if waits and not actor.represents(row.id):
             advice, waits = OTHERS_RENEW, False
-        yield Line(
+        yield DeskItem(
             title=Sentence(N_("The membership of %(name)s is due for renewal"), {"name": row.name}),
             why=Sentence(
                 advice,

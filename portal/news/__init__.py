@@ -12,7 +12,7 @@ __all__ = ["init_app", "jobs"]
 
 def init_app(app: Flask) -> None:
     """Register the pages, panels, jobs and audit actions of the news."""
-    audit.learn(NewsAction)
+    audit.register_actions(NewsAction)
     panels.init_app()
     indicators.init_app()
     searchable.init_app()

@@ -15,7 +15,7 @@ from portal.news.queries import articles, stories
 from portal.news.queries.stories import ABOUT, Subject
 from portal.web import files, navigation, panels
 from portal.web.navigation import Item
-from portal.web.panels import AdminEntry, Line, Panel
+from portal.web.panels import AdminEntry, DeskItem, Panel
 
 ENTRY = AdminEntry(
     label=N_("News"),
@@ -42,21 +42,21 @@ def may_see_picture(id: UUID, *, actor: Actor | None) -> bool:
     return stories.may_see_picture(id, actor=actor)
 
 
-def task_lines(*, actor: Actor, now: datetime) -> Iterator[Line]:
+def task_lines(*, actor: Actor, now: datetime) -> Iterator[DeskItem]:
     """Say what waits for an editor, or for an editor's answer: at most one statement."""
     if policy.editor(actor):
         for row in articles.waiting_for_editors():
             yield draft_line(row) if row.state is ArticleState.DRAFT else review_line(row)
-    elif policy.proposes(actor) and not actor.is_staff_of_any:
+    elif policy.proposes_news(actor) and not actor.is_staff_of_any:
         yield from (awaited_line(row) for row in articles.unanswered_proposals(actor=actor))
 
 
-def review_line(row: Row[UUID, ArticleState, datetime, str, str | None]) -> Line:
+def review_line(row: Row[UUID, ArticleState, datetime, str, str | None]) -> DeskItem:
     """Point an editor to a proposal, or to an article in review."""
     proposed = row.state is ArticleState.PROPOSED
     values = {"title": row.title, "organisation": row.organisation or ""}
     why = N_("%(organisation)s proposes it. Take it up, or say why not.")
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Review “%(title)s”"), values),
         why=Sentence(why if proposed else N_("It is ready to be read and published."), values),
         endpoint="news.article",
@@ -65,12 +65,12 @@ def review_line(row: Row[UUID, ArticleState, datetime, str, str | None]) -> Line
     )
 
 
-def draft_line(row: Row[UUID, ArticleState, datetime, str, str | None]) -> Line:
+def draft_line(row: Row[UUID, ArticleState, datetime, str, str | None]) -> DeskItem:
     """Point an editor to a draft that somebody waits for."""
     values = {"title": row.title, "organisation": row.organisation or ""}
     proposed = N_("%(organisation)s proposed it, and waits for it to be published.")
     sent_back = N_("It was sent back for changes. See its history.")
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Finish “%(title)s”"), values),
         why=Sentence(proposed if row.organisation else sent_back, values),
         endpoint="news.article",
@@ -79,9 +79,9 @@ def draft_line(row: Row[UUID, ArticleState, datetime, str, str | None]) -> Line:
     )
 
 
-def awaited_line(row: Row[UUID, datetime, str]) -> Line:
+def awaited_line(row: Row[UUID, datetime, str]) -> DeskItem:
     """Tell a proposer that the editors have not answered yet."""
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Your news: “%(title)s”"), {"title": row.title}),
         why=Sentence(N_("The editors have it and write to you.")),
         endpoint="news.proposal",

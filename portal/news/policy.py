@@ -8,7 +8,7 @@ def editor(actor: Actor) -> bool:
     return actor.works_on(StaffRole.EDITOR)
 
 
-def edits(actor: Actor, _thing: Article | ArticleRevision) -> bool:
+def edits_article(actor: Actor, _thing: Article | ArticleRevision) -> bool:
     """Editors, for every article and every version of it."""
     return editor(actor)
 
@@ -18,17 +18,17 @@ def manages_tag(actor: Actor, _tag: Tag) -> bool:
     return editor(actor)
 
 
-def proposes(actor: Actor) -> bool:
+def proposes_news(actor: Actor) -> bool:
     """People with a confirmed address who belong to an organisation."""
     return actor.verified and bool(actor.standings)
 
 
-def follows(actor: Actor, article: Article) -> bool:
+def follows_proposal(actor: Actor, article: Article) -> bool:
     """Everybody of the organisation that proposed it, and editors."""
     return actor.belongs_to(article.proposed_for_id) or editor(actor)
 
 
-def speaks_for(actor: Actor, article: Article) -> bool:
+def speaks_for_proposal(actor: Actor, article: Article) -> bool:
     """Whoever proposed it while they belong to the organisation, and those who bind it."""
     mine = actor.id == article.author_id and actor.belongs_to(article.proposed_for_id)
     return mine or actor.represents(article.proposed_for_id)

@@ -83,7 +83,7 @@ def readers_fingerprint(article: Article) -> str:
     return short_hash(article.audience.value, article.tier_id)
 
 
-def lacks(text: ArticleContent, *, pictured: bool) -> Sequence[Sentence]:
+def publishing_obstacles(text: ArticleContent, *, pictured: bool) -> Sequence[Sentence]:
     """Return everything that keeps a text from being published, in the order to mend it."""
     reasons = (
         None if text.standfirst.strip() else NO_STANDFIRST,

@@ -24,7 +24,7 @@ from portal.models import (
     Row,
     StaffRole,
 )
-from portal.platform.language import current, nameless, translate
+from portal.platform.language import current, erased_name, translate
 from portal.platform.paging import Order, PageOfRows, page
 
 #: What each deed is called in a timeline; every room adds its own when it is put together.
@@ -44,12 +44,8 @@ class AuditAction(Word):
     """A deed as the audit keeps it, with the words that a timeline shows."""
 
 
-#: The name of earlier versions, which other programs may use.
-Deed = AuditAction
-
-
-def learn(deeds: type[AuditAction]) -> None:
-    """Learn what a room calls its deeds."""
+def register_actions(deeds: type[AuditAction]) -> None:
+    """Register the audit actions of a room."""
     LABELS.update({deed.value: deed.label for deed in deeds})
 
 
@@ -69,8 +65,8 @@ def in_both(name: str, text: Bilingual) -> dict[str, str]:
 
 
 @dataclass(frozen=True, kw_only=True)
-class About:
-    """What else a timeline tells of a deed.
+class AuditContext:
+    """What an audit line holds beside its action and subject.
 
     `organisation_id` puts it in that organisation's timeline too. `on_behalf_of_id` says for whom
     staff acted. `internal` keeps it among staff. `details` must hold no personal data; its `title`
@@ -86,14 +82,19 @@ class About:
 
 
 def record(
-    deed: AuditAction, subject: Row, *, actor: Actor, now: datetime, about: About | None = None
+    deed: AuditAction,
+    subject: Row,
+    *,
+    actor: Actor,
+    now: datetime,
+    about: AuditContext | None = None,
 ) -> None:
     """Write down who did what, in the transaction that does it.
 
     Flushes first: a subject made a moment ago has its id only then.
     """
     db.session.flush()
-    about = about or About()
+    about = about or AuditContext()
     title = TITLES.get(subject.__tablename__) if about.organisation_id else None
     details = (in_both("title", title(subject)) if title else {}) | about.details
     db.session.add(
@@ -209,7 +210,7 @@ def timeline_entry(page_id: UUID, row: ResultRow) -> TimelineEntry:
     return TimelineEntry(
         at=row.at,
         label=OUTCOMES.get((row.action, row.after)) or LABELS.get(row.action, row.action),
-        who=(row.actor_name or nameless()) if row.actor_id else "",
+        who=(row.actor_name or erased_name()) if row.actor_id else "",
         on_behalf=row.display_name or "",
         note=row.note,
         what=in_own_language(row.details, "part") or role_of(row) or title,
@@ -226,3 +227,9 @@ def role_of(row: ResultRow) -> str:
     role = row.details.get("role")
     kind = StaffRole if row.action.startswith("staff_grant.") else AffiliationRole
     return translate(kind.of(role).label) if role else ""
+
+
+#: The names of earlier versions, which other programs may use.
+About = AuditContext
+Deed = AuditAction
+learn = register_actions

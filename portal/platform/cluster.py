@@ -40,7 +40,7 @@ COLUMNS = (
 PROFILE = select(*COLUMNS)  # built once, as every page asks for it
 
 
-class Profile(NamedTuple):
+class ClusterProfile(NamedTuple):
     """What pages say of the cluster, in the order of `COLUMNS`. `demo` marks the invented one."""
 
     name: str
@@ -65,17 +65,17 @@ class Profile(NamedTuple):
         return max(since, self.factors_from) + timedelta(days=self.factor_days)
 
 
-def profile() -> Profile | None:
+def profile() -> ClusterProfile | None:
     """Return the cluster, or nothing while the portal is empty. A request reads it once."""
     if "cluster" not in g:
-        note(read_columns(PROFILE).first())
-    cached: Profile | None = g.cluster
+        cache_profile(read_columns(PROFILE).first())
+    cached: ClusterProfile | None = g.cluster
     return cached
 
 
-def note(row: Sequence[Any] | None) -> None:
+def cache_profile(row: Sequence[Any] | None) -> None:
     """Keep the cluster for this request, from a row of `COLUMNS`."""
-    stored = Profile(*row) if row else None
+    stored = ClusterProfile(*row) if row else None
     g.cluster, g.zone = stored, stored.zone if stored else "Europe/Oslo"
 
 
@@ -136,6 +136,6 @@ def tiers() -> Sequence[MembershipTier]:
     return db.session.scalars(query).all()
 
 
-def forget() -> None:
+def forget_profile() -> None:
     """Read the cluster afresh: it was made or changed in this very request."""
     g.pop("cluster", None)

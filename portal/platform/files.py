@@ -140,7 +140,7 @@ def picture(content: bytes, name: str, *, readable: bool = False) -> Upload:
         with ONE_AT_A_TIME, Image.open(BytesIO(content), formats=(kind,)) as opened:
             if opened.width * opened.height > MOST_PIXELS:
                 raise Refused(TOO_MANY_PIXELS)
-            whole = opened if opened.mode in SMOOTH else smooth(opened)
+            whole = opened if opened.mode in SMOOTH else make_resizable(opened)
             side = readable_length(*whole.size) if readable else LONGEST_SIDE
             whole.thumbnail((side, side))  # first, so that all else is cheap
             image = in_colours_of_the_web(ImageOps.exif_transpose(whole)).convert("RGBA")
@@ -169,7 +169,7 @@ def register_heif_opener() -> None:
     pillow_heif.register_heif_opener()
 
 
-def smooth(image: "Image") -> "Image":
+def make_resizable(image: "Image") -> "Image":
     """Put a picture into a form in which it can be made smaller; scanners write 16 bits of grey."""
     if image.mode.startswith("I"):
         return image.point(lambda grey: grey / 257).convert("L")
@@ -271,7 +271,9 @@ def copy_file(row: StoredFile) -> Upload:
     return store_bytes(upload, folder=row.owner_type)
 
 
-def keep(upload: Upload, *, owner_type: str, owner_id: UUID, actor: Actor | None) -> StoredFile:
+def store_upload(
+    upload: Upload, *, owner_type: str, owner_id: UUID, actor: Actor | None
+) -> StoredFile:
     """Put a row in the transaction, and the bytes in the store unless they are there already.
 
     The bytes go first: a deed that is rolled back leaves bytes that nobody names, never a name
@@ -343,3 +345,7 @@ def every_key() -> Iterator[str]:
     for batch in store(patient=True).list():
         for item in batch:
             yield str(item["path"])
+
+
+#: The name of earlier versions, which other programs may use.
+keep = store_upload

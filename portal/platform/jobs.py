@@ -192,7 +192,7 @@ def run_one(*among: ColumnElement[bool]) -> bool:
 def run(claimed: ClaimedJob) -> None:
     """Do a job, and write down what became of it."""
     started = time.monotonic()
-    cluster.forget()  # a worker lives long, and staff may have renamed the cluster since
+    cluster.forget_profile()  # a worker lives long, and staff may have renamed the cluster since
     try:
         with transaction(writing=False):
             cluster.profile()  # which sets the zone that the job counts its days in
@@ -251,7 +251,7 @@ def retry_all(*, now: datetime) -> int:
     return update_rows(update(Job).where(Job.failed_at.is_not(None)).values(again))
 
 
-def hasten(name: str, *, now: datetime, most: int | None = None) -> None:
+def retry_now(name: str, *, now: datetime, most: int | None = None) -> None:
     """Let jobs of a name that wait for their next try be tried now.
 
     The least tried come first: one that always fails must not stand for all the others.

@@ -68,12 +68,12 @@ def init_app(app: Flask, catalogues: Path) -> None:
         raise RuntimeError(f"Compile the catalogues (pybabel compile -d translations): {missing}")
 
 
-def nameless() -> str:
+def erased_name() -> str:
     """Return what somebody is called whose name was erased."""
     return translate(NAMELESS)
 
 
-PersonName.nameless = staticmethod(nameless)
+PersonName.nameless = staticmethod(erased_name)
 
 
 def select_language() -> str:

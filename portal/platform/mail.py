@@ -149,7 +149,7 @@ def queue_to_notified(*letters: Letter) -> None:
     queue(*(letter for letter in letters if letter.person_id in readers))
 
 
-def render_letter(letter: Letter, sender: cluster.Profile | None) -> OutgoingMail:
+def render_letter(letter: Letter, sender: cluster.ClusterProfile | None) -> OutgoingMail:
     """Write a letter: text and HTML from the same words."""
     subject = translate_sentence(letter.subject)
     context = {
@@ -168,7 +168,7 @@ def render_letter(letter: Letter, sender: cluster.Profile | None) -> OutgoingMai
     template = current_app.jinja_env.get_template
     return OutgoingMail(
         id=uuid7(),
-        message_id=f"<{tokens.fresh()}@{host}>",
+        message_id=f"<{tokens.new_secret()}@{host}>",
         person_id=letter.person_id,
         written_by_id=letter.written_by_id,
         recipient=letter.address,
@@ -188,7 +188,7 @@ def say_paragraph(paragraph: Sentence | Link) -> tuple[str, str]:
     return translate_sentence(sentence), address
 
 
-def invitation(letter: Letter, entry: CalendarEntry, sender: cluster.Profile | None) -> str:
+def invitation(letter: Letter, entry: CalendarEntry, sender: cluster.ClusterProfile | None) -> str:
     """Write the time that a letter brings, from the cluster to its reader."""
     address = sender.sender_address if sender else ""
     return write_invitation(entry, organiser=address or NO_ADDRESS, guest=letter.address)
@@ -302,7 +302,7 @@ def refusal_of(attempt: Attempt) -> str:
 def end_outage(*, now: datetime) -> None:
     """Send all that waits: the mail server takes letters again, or is to be asked at once."""
     db.session.execute(delete(MailOutage))
-    jobs.hasten(SEND, now=now)
+    jobs.retry_now(SEND, now=now)
 
 
 @jobs.job("mail.probe", every=timedelta(minutes=5))
@@ -310,7 +310,7 @@ def probe() -> None:
     """Ask the mail server during an outage whether it takes a letter again."""
     with transaction():
         if mail_outages.find_outage():
-            jobs.hasten(SEND, now=clock.now(), most=1)
+            jobs.retry_now(SEND, now=clock.now(), most=1)
 
 
 def is_unreachable(address: str) -> bool:
@@ -369,7 +369,7 @@ def writer_of(row: OutgoingMail) -> Person | None:
 
 
 def as_message(
-    row: OutgoingMail, sender: cluster.Profile | None, writer: Person | None = None
+    row: OutgoingMail, sender: cluster.ClusterProfile | None, writer: Person | None = None
 ) -> EmailMessage:
     """Make the message that travels."""
     message = EmailMessage()

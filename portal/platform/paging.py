@@ -167,7 +167,7 @@ def read_mark(mark: str | None, order: Order) -> PageCursor | None:
         text = base64.urlsafe_b64decode(mark + "=" * (-len(mark) % 4))
         kind, value, key, back = json.loads(text)
         readers: dict[str, Callable[[str], object]] = {
-            "at": moment,
+            "at": parse_moment,
             "on": date.fromisoformat,
             "id": UUID,
         }
@@ -176,10 +176,10 @@ def read_mark(mark: str | None, order: Order) -> PageCursor | None:
         place = PageCursor(read, key, back=bool(back))
     except (ValueError, TypeError, AttributeError, RecursionError, OverflowError, binascii.Error):
         return None
-    return place if belongs(read, order.column) and belongs(key, order.key) else None
+    return place if fits_column(read, order.column) and fits_column(key, order.key) else None
 
 
-def moment(text: str) -> datetime:
+def parse_moment(text: str) -> datetime:
     """Read a moment. Raises ValueError for one without a zone, OverflowError outside all time."""
     read = datetime.fromisoformat(text)
     if read.tzinfo is None:
@@ -187,7 +187,7 @@ def moment(text: str) -> datetime:
     return read.astimezone(UTC)
 
 
-def belongs(value: object, column: Any) -> bool:
+def fits_column(value: object, column: Any) -> bool:
     """Tell whether a value could stand in a column that the list is sorted by."""
     kind = column.type
     wanted: type = (kind.impl_instance if isinstance(kind, TypeDecorator) else kind).python_type

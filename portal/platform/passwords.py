@@ -27,13 +27,13 @@ def hasher(*, cheap: bool) -> "PasswordHasher":
     return PasswordHasher(time_cost=PASSES, memory_cost=MEMORY_KIB, parallelism=LANES, type=Type.ID)
 
 
-def ours() -> "PasswordHasher":
+def configured_hasher() -> "PasswordHasher":
     """Return the hasher that this copy of the portal is set to use."""
     return hasher(cheap=bool(current_app.config["CHEAP_HASHING"]))
 
 
 @lru_cache(maxsize=2)
-def nobodys(*, cheap: bool) -> str:
+def dummy_hash(*, cheap: bool) -> str:
     """Return a hash that no password fits, to spend the same time on accounts that do not exist."""
     return hasher(cheap=cheap).hash("no account has this password")
 
@@ -41,21 +41,21 @@ def nobodys(*, cheap: bool) -> str:
 def hash_password(password: str) -> str:
     """Hash a password. Takes tens of milliseconds: never inside a writing transaction."""
     with AT_ONCE:
-        return ours().hash(password)
+        return configured_hasher().hash(password)
 
 
-def fits(password_hash: str | None, password: str) -> bool:
+def verify_password(password_hash: str | None, password: str) -> bool:
     """Tell whether a password is the right one; as slow for nobody's account as for anybody's."""
     from argon2.exceptions import InvalidHashError, VerificationError  # noqa: PLC0415 - as above
 
-    known = password_hash or nobodys(cheap=bool(current_app.config["CHEAP_HASHING"]))
+    known = password_hash or dummy_hash(cheap=bool(current_app.config["CHEAP_HASHING"]))
     with AT_ONCE:
         try:
-            return ours().verify(known, password) and password_hash is not None
+            return configured_hasher().verify(known, password) and password_hash is not None
         except (VerificationError, InvalidHashError):
             return False
 
 
 def is_outdated(password_hash: str) -> bool:
     """Tell whether a hash was made with weaker settings than today's."""
-    return ours().check_needs_rehash(password_hash)
+    return configured_hasher().check_needs_rehash(password_hash)

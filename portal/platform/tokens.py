@@ -11,7 +11,7 @@ from itsdangerous import Signer
 BYTES = 32
 
 
-def fresh() -> str:
+def new_secret() -> str:
     """Make a secret that nobody can guess."""
     return secrets.token_urlsafe(BYTES)
 

@@ -36,7 +36,7 @@ def init_app(app: Flask) -> None:
     for actions in (
         ProgrammeAction, ApplicationAction, ReviewAction, CohortAction, MentorAction, FigureAction,
     ):  # fmt: skip
-        audit.learn(actions)
+        audit.register_actions(actions)
     audit.name_outcomes(ProgrammeAction.COHORT_MOVED, COHORT_OUTCOMES)
     audit.name_subjects(Application, lambda row: Bilingual.of(row.call, "title"))
     audit.name_subjects(Offer, lambda row: Bilingual.of(row.application.call, "title"))

@@ -5,7 +5,7 @@ from typing import TypeVar
 from uuid import UUID
 
 from portal.core import clock
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import PORTAL, Application, Participation
 from portal.platform import jobs
@@ -159,4 +159,4 @@ def look_figures_up() -> None:
 
 def find(model: type[T], id: UUID) -> T:
     """Return a row without a permission check, for jobs."""
-    return present(db.session.get(model, id))
+    return require_found(db.session.get(model, id))

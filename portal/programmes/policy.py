@@ -91,7 +91,7 @@ def runs_programmes(actor: Actor) -> bool:
     return actor.works_on(StaffRole.PROGRAMMES)
 
 
-def runs(actor: Actor, _thing: Run) -> bool:
+def manages_programme(actor: Actor, _thing: Run) -> bool:
     """The programme team, for anything that a programme is made of."""
     return runs_programmes(actor)
 
@@ -101,110 +101,110 @@ def runs_time(actor: Actor, _time: InterviewTime) -> bool:
     return runs_programmes(actor)
 
 
-def applies(actor: Actor) -> bool:
+def applies_to_calls(actor: Actor) -> bool:
     """People with a confirmed address who belong to an organisation."""
     return actor.verified and bool(actor.standings)
 
 
-def fills_in(actor: Actor, application: Application) -> bool:
+def fills_in_application(actor: Actor, application: Application) -> bool:
     """People of the organisation, and the programme team on its behalf."""
     return actor.belongs_to(application.organisation_id) or runs_programmes(actor)
 
 
-def edits(actor: Actor, application: Application) -> bool:
+def edits_application(actor: Actor, application: Application) -> bool:
     """People of the organisation; until it is sent, also the programme team on its behalf."""
     drafted = application.state is ApplicationState.DRAFT
     return actor.belongs_to(application.organisation_id) or (drafted and runs_programmes(actor))
 
 
-def binds(actor: Actor, application: Application) -> bool:
+def binds_applicant(actor: Actor, application: Application) -> bool:
     """Representatives and administrators of the organisation that applies."""
     return actor.represents(application.organisation_id)
 
 
 def edits_part(actor: Actor, part: PartOfApplication) -> bool:
     """Those who may change the answers of an application, for anything that is a part of it."""
-    return edits(actor, part.application)
+    return edits_application(actor, part.application)
 
 
-def assesses(actor: Actor, application: Application) -> bool:
+def assesses_application(actor: Actor, application: Application) -> bool:
     """The programme team, except on an application of an organisation of their own."""
     return runs_programmes(actor) and not actor.is_own(application.organisation_id)
 
 
-def calls_off(actor: Actor, _application: Application) -> bool:
+def cancels_application(actor: Actor, _application: Application) -> bool:
     """The programme team, when it cancels the call that was answered."""
     return runs_programmes(actor)
 
 
-def prepares(actor: Actor, decision: ApplicationDecision) -> bool:
+def prepares_decision(actor: Actor, decision: ApplicationDecision) -> bool:
     """Those who assess the application."""
-    return assesses(actor, decision.application)
+    return assesses_application(actor, decision.application)
 
 
-def withdraws_from(actor: Actor, decision: ApplicationDecision) -> bool:
+def voids_decision(actor: Actor, decision: ApplicationDecision) -> bool:
     """Those who bind the organisation, and the portal in a merge: nothing is left to decide."""
-    return actor is PORTAL or binds(actor, decision.application)
+    return actor is PORTAL or binds_applicant(actor, decision.application)
 
 
-def approves(actor: Actor, decision: ApplicationDecision) -> bool:
+def approves_decision(actor: Actor, decision: ApplicationDecision) -> bool:
     """Those who assess the application, but for whoever prepared the decision."""
-    return prepares(actor, decision) and actor.id != decision.prepared_by_id
+    return prepares_decision(actor, decision) and actor.id != decision.prepared_by_id
 
 
-def answers(actor: Actor, offer: Offer) -> bool:
+def answers_offer(actor: Actor, offer: Offer) -> bool:
     """Representatives and administrators of the organisation that was offered the place."""
-    return binds(actor, offer.application)
+    return binds_applicant(actor, offer.application)
 
 
-def offers(actor: Actor, offer: Offer) -> bool:
+def makes_offer(actor: Actor, offer: Offer) -> bool:
     """Those who assess the application."""
-    return assesses(actor, offer.application)
+    return assesses_application(actor, offer.application)
 
 
-def reads(actor: Actor, reviewer: Reviewer) -> bool:
+def is_invited_reviewer(actor: Actor, reviewer: Reviewer) -> bool:
     """The person who was asked to read."""
     return actor.id == reviewer.person_id
 
 
-def chooses(actor: Actor, _reviewer: Reviewer) -> bool:
+def chooses_reviewer(actor: Actor, _reviewer: Reviewer) -> bool:
     """The programme team."""
     return runs_programmes(actor)
 
 
-def reviews(actor: Actor, review: Review) -> bool:
+def writes_review(actor: Actor, review: Review) -> bool:
     """The reviewer to whom the application was given."""
     return actor.id == review.reviewer.person_id
 
 
 def reviews_file(actor: Actor, review_file: tuple[Review, Question, StoredFile]) -> bool:
     """The reviewer to whom the application was given."""
-    return reviews(actor, review_file[0])
+    return writes_review(actor, review_file[0])
 
 
-def assigns(actor: Actor, review: Review) -> bool:
+def assigns_review(actor: Actor, review: Review) -> bool:
     """Those who assess the application."""
-    return assesses(actor, review.application)
+    return assesses_application(actor, review.application)
 
 
 def gives_up(actor: Actor, review: Review) -> bool:
     """Those who assess the application, and the reviewer to whom it was given."""
-    return assigns(actor, review) or reviews(actor, review)
+    return assigns_review(actor, review) or writes_review(actor, review)
 
 
 def leaves_unread(actor: Actor, review: Review) -> bool:
     """The reviewer who says no, and the programme team, when it releases them."""
-    return runs_programmes(actor) or reviews(actor, review)
+    return runs_programmes(actor) or writes_review(actor, review)
 
 
-def shares_out(actor: Actor, _review: Review) -> bool:
+def shares_out_reviews(actor: Actor, _review: Review) -> bool:
     """The programme team, when it shares out all applications of a stage."""
     return runs_programmes(actor)
 
 
 def judges_conflict(actor: Actor, conflict: ConflictOfInterest) -> bool:
     """Those who assess the application, but for whoever the conflict is about."""
-    return assesses(actor, conflict.application) and actor.id != conflict.person_id
+    return assesses_application(actor, conflict.application) and actor.id != conflict.person_id
 
 
 def has_conflict(actor: Actor, conflict: ConflictOfInterest) -> bool:
@@ -217,24 +217,24 @@ def is_the_portal(actor: Actor, _thing: object) -> bool:
     return actor is PORTAL
 
 
-def portal_or_assesses(actor: Actor, application: Application) -> bool:
+def portal_or_assessor(actor: Actor, application: Application) -> bool:
     """The portal when a date demands it, and those who assess."""
-    return actor is PORTAL or assesses(actor, application)
+    return actor is PORTAL or assesses_application(actor, application)
 
 
-def guides(actor: Actor, participation: Participation) -> bool:
+def guides_company(actor: Actor, participation: Participation) -> bool:
     """The programme team, except for an organisation of their own."""
     return runs_programmes(actor) and not actor.is_own(participation.organisation_id)
 
 
-def portal_or_guides(actor: Actor, participation: Participation) -> bool:
+def portal_or_guide(actor: Actor, participation: Participation) -> bool:
     """The portal when the company has become a part of another, and those who guide it."""
-    return actor is PORTAL or guides(actor, participation)
+    return actor is PORTAL or guides_company(actor, participation)
 
 
 def checks_start(actor: Actor, part: PartOfCompany) -> bool:
     """The programme team, except for an organisation of their own."""
-    return guides(actor, part.participation)
+    return guides_company(actor, part.participation)
 
 
 def takes_part(actor: Actor, participation: Participation) -> bool:
@@ -242,44 +242,44 @@ def takes_part(actor: Actor, participation: Participation) -> bool:
     return actor.belongs_to(participation.organisation_id) or runs_programmes(actor)
 
 
-def leaves(actor: Actor, participation: Participation) -> bool:
+def leaves_cohort(actor: Actor, participation: Participation) -> bool:
     """Those who bind the company, and the programme team."""
-    return actor.represents(participation.organisation_id) or guides(actor, participation)
+    return actor.represents(participation.organisation_id) or guides_company(actor, participation)
 
 
-def signs(actor: Actor, participation: Participation) -> bool:
+def signs_agreement(actor: Actor, participation: Participation) -> bool:
     """Representatives and administrators of the company."""
     return actor.represents(participation.organisation_id)
 
 
 def adjusts_aid(actor: Actor, aid: AidOfPlace) -> bool:
     """The programme team, except for an organisation of their own."""
-    return guides(actor, aid.participation)
+    return guides_company(actor, aid.participation)
 
 
-def reports(actor: Actor, _report: FunderReport) -> bool:
+def manages_report(actor: Actor, _report: FunderReport) -> bool:
     """The programme team."""
     return runs_programmes(actor)
 
 
-def spends(actor: Actor, _line: BudgetLine) -> bool:
+def manages_budget(actor: Actor, _line: BudgetLine) -> bool:
     """The programme team."""
     return runs_programmes(actor)
 
 
-def works_towards(actor: Actor, milestone: Milestone) -> bool:
+def works_on_milestone(actor: Actor, milestone: Milestone) -> bool:
     """People of the company, and the programme team."""
     return takes_part(actor, milestone.participation)
 
 
-def judges(actor: Actor, milestone: Milestone) -> bool:
+def judges_milestone(actor: Actor, milestone: Milestone) -> bool:
     """The programme team, except for an organisation of their own."""
-    return guides(actor, milestone.participation)
+    return guides_company(actor, milestone.participation)
 
 
-def portal_or_judges(actor: Actor, milestone: Milestone) -> bool:
+def portal_or_judge(actor: Actor, milestone: Milestone) -> bool:
     """The portal when a date demands it, and those who judge."""
-    return actor is PORTAL or judges(actor, milestone)
+    return actor is PORTAL or judges_milestone(actor, milestone)
 
 
 def is_mentor(actor: Actor, mentor: Mentor) -> bool:
@@ -299,7 +299,7 @@ def runs_mentor(actor: Actor, _mentor: Mentor) -> bool:
 
 def runs_mentoring(actor: Actor, mentoring: Mentoring) -> bool:
     """The programme team, except for an organisation of their own."""
-    return guides(actor, mentoring.participation)
+    return guides_company(actor, mentoring.participation)
 
 
 def plans_hours(actor: Actor, mentoring: Mentoring) -> bool:
@@ -307,58 +307,60 @@ def plans_hours(actor: Actor, mentoring: Mentoring) -> bool:
     return is_mentor(actor, mentoring.mentor) or runs_mentoring(actor, mentoring)
 
 
-def books(actor: Actor, _session: MentorSession) -> bool:
+def books_session(actor: Actor, _session: MentorSession) -> bool:
     """People of companies that take part in a programme."""
     return bool(actor.standings)
 
 
-def holds(actor: Actor, session: MentorSession) -> bool:
+def is_session_mentor(actor: Actor, session: MentorSession) -> bool:
     """The mentor whose time it is."""
     return is_mentor(actor, session.mentor)
 
 
-def hosts(actor: Actor, session: MentorSession) -> bool:
+def hosts_session(actor: Actor, session: MentorSession) -> bool:
     """The mentor whose time it is, and the programme team."""
     return manages_hours(actor, session.mentor)
 
 
-def comes(actor: Actor, session: MentorSession) -> bool:
+def is_of_booking_company(actor: Actor, session: MentorSession) -> bool:
     """People of the company that has booked the time."""
     participation = session.participation
     return participation is not None and actor.belongs_to(participation.organisation_id)
 
 
-def meets(actor: Actor, session: MentorSession) -> bool:
+def attends_session(actor: Actor, session: MentorSession) -> bool:
     """The mentor, and people of the company that has booked the time."""
-    return holds(actor, session) or comes(actor, session)
+    return is_session_mentor(actor, session) or is_of_booking_company(actor, session)
 
 
-def arranges(actor: Actor, session: MentorSession) -> bool:
+def arranges_session(actor: Actor, session: MentorSession) -> bool:
     """The mentor, people of the company that has booked the time, and the programme team."""
-    return meets(actor, session) or runs_programmes(actor)
+    return attends_session(actor, session) or runs_programmes(actor)
 
 
-def portal_or_hosts(actor: Actor, session: MentorSession) -> bool:
+def portal_or_host(actor: Actor, session: MentorSession) -> bool:
     """The portal when the mentor's account is no more, and those who host the time."""
-    return actor is PORTAL or hosts(actor, session)
+    return actor is PORTAL or hosts_session(actor, session)
 
 
-def portal_or_arranges(actor: Actor, session: MentorSession) -> bool:
+def portal_or_arranger(actor: Actor, session: MentorSession) -> bool:
     """The portal when the mentor's account is no more, and those who arrange the time."""
-    return actor is PORTAL or arranges(actor, session)
+    return actor is PORTAL or arranges_session(actor, session)
 
 
 def cancels_session(actor: Actor, session: MentorSession) -> bool:
     """Those who arrange the time; of one that was written down afterwards, not the company."""
     if actor is not PORTAL and session.created_at >= session.starts_at:
         return takes_back_report(actor, session)
-    return portal_or_arranges(actor, session)
+    return portal_or_arranger(actor, session)
 
 
 def reads_staff_notes(actor: Actor, session: MentorSession) -> bool:
     """The mentor, and the programme team, except about an organisation of their own."""
     place = session.participation
-    return holds(actor, session) or (guides(actor, place) if place else runs_programmes(actor))
+    return is_session_mentor(actor, session) or (
+        guides_company(actor, place) if place else runs_programmes(actor)
+    )
 
 
 def takes_back_report(actor: Actor, session: MentorSession) -> bool:
@@ -369,8 +371,8 @@ def takes_back_report(actor: Actor, session: MentorSession) -> bool:
 def resolves_dispute(actor: Actor, session: MentorSession) -> bool:
     """The programme team, except those who were to meet themselves."""
     place = session.participation
-    is_impartial = guides(actor, place) if place else runs_programmes(actor)
-    return is_impartial and not holds(actor, session)
+    is_impartial = guides_company(actor, place) if place else runs_programmes(actor)
+    return is_impartial and not is_session_mentor(actor, session)
 
 
 def checks_figures(actor: Actor, figures: CompanyFigures) -> bool:

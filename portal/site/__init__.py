@@ -58,7 +58,7 @@ ENTRIES = (
 
 
 DESK = navigation.Item(
-    key="desk", label=N_("Desk"), endpoint="site.desk", rank=0, may=policy.somebody
+    key="desk", label=N_("Desk"), endpoint="site.desk", rank=0, may=policy.is_signed_in
 )
 ADMINISTRATION = navigation.Item(
     key="admin",
@@ -79,7 +79,7 @@ def init_app(app: Flask) -> None:
     app.add_template_filter(plain_text, "plain_text")
     app.add_template_filter(write_rate, "rate")
     app.add_template_global(panels.show, "show")
-    audit.learn(SiteAction)
+    audit.register_actions(SiteAction)
     searchable.init_app()
     OWNERS["cluster"] = lambda _id, *, actor: True
     navigation.add(DESK)

@@ -17,8 +17,8 @@ from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import NAMES, current, translate_sentence
 from portal.site import queries, service
 from portal.web.forms.addresses import ADDRESS
-from portal.web.forms.fields import MarkedText, MaxLength, OneTimeCode, Trimmed
-from portal.web.forms.form import Edited, Form, earlier_version
+from portal.web.forms.fields import MarkedText, MaxLength, OneTimeCode, TrimmedField
+from portal.web.forms.form import Form, VersionedForm, earlier_version
 from portal.web.forms.times import zone_choices
 from portal.web.forms.uploads import PictureField
 
@@ -41,11 +41,11 @@ class CodeField:
 class ClusterFields:
     """What a cluster says of itself."""
 
-    name = Trimmed(
+    name = TrimmedField(
         _("Name of the cluster"),
         [DataRequired(_("Write what the cluster is called.")), MaxLength(80)],
     )
-    place = Trimmed(
+    place = TrimmedField(
         _("Place"), [MaxLength(80)], description=_("The town you are in. It stands in the foot.")
     )
     logo = PictureField(
@@ -88,7 +88,7 @@ class ClusterFields:
 class SetUpForm(CodeField, ClusterFields, Form):
     """Everything that an empty portal must know. Codes may be tried only so often."""
 
-    person_name = Trimmed(
+    person_name = TrimmedField(
         _("Your name"), [DataRequired(_("Write your name.")), MaxLength(120)],
         render_kw={"autocomplete": "name"},
     )  # fmt: skip
@@ -120,7 +120,7 @@ class SetUpForm(CodeField, ClusterFields, Form):
             form.language.data = current()
         return form
 
-    def validate_code(self, field: Trimmed) -> None:
+    def validate_code(self, field: TrimmedField) -> None:
         """Refuse a wrong code before anything is hashed or kept."""
         throttle.hit("10 per 5 minutes", "set-up", request.remote_addr or "")
         throttle.hit("100 per 5 minutes", "set-up")
@@ -148,7 +148,7 @@ class SetUpForm(CodeField, ClusterFields, Form):
         )
 
 
-class ClusterForm(ClusterFields, Edited, Form):
+class ClusterForm(ClusterFields, VersionedForm, Form):
     """The cluster's details, later."""
 
     asks_registers = BooleanField(
@@ -177,16 +177,16 @@ def cluster_fields() -> tuple[str, ...]:
     return ("name", "place", "sender_address", "language", "zone", "asks_registers")
 
 
-class PageForm(Edited, Form):
+class PageForm(VersionedForm, Form):
     """A page's text in both languages; `preview` shows it without publishing."""
 
-    title_en = Trimmed(_("Heading in English"), [DataRequired(WANTED), MaxLength(120)])
+    title_en = TrimmedField(_("Heading in English"), [DataRequired(WANTED), MaxLength(120)])
     body_en = MarkedText(
         _("Text in English"),
         [DataRequired(WANTED), MaxLength(LONGEST_TEXT)],
         render_kw={"lang": "en"},
     )
-    title_nb = Trimmed(_("Heading in Norwegian"), [DataRequired(WANTED), MaxLength(120)])
+    title_nb = TrimmedField(_("Heading in Norwegian"), [DataRequired(WANTED), MaxLength(120)])
     body_nb = MarkedText(
         _("Text in Norwegian"),
         [DataRequired(WANTED), MaxLength(LONGEST_TEXT)],

@@ -23,7 +23,7 @@ from portal.core.vocabulary import Word
 from portal.core.wording import N_
 from portal.platform.audit import TimelineEntry
 from portal.platform.paging import PageOfRows
-from portal.web.forms.fields import Trimmed
+from portal.web.forms.fields import TrimmedField
 from portal.web.forms.form import Form
 from portal.web.forms.times import ZonedField
 from portal.web.forms.uploads import UploadField
@@ -54,7 +54,7 @@ class SampleForm(Form):
 
         csrf = False
 
-    name = Trimmed(_("Display name"), NEEDED, description=_("As people know you."))
+    name = TrimmedField(_("Display name"), NEEDED, description=_("As people know you."))
     problem = TextAreaField(
         _("What problem do you solve, and for whom?"),
         NEEDED,

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from portal.core import clock
 from portal.extensions import db
-from portal.platform import cluster, exchange_rates, jobs, repeats
+from portal.platform import cluster, double_submits, exchange_rates, jobs
 from portal.platform.database import transaction
 from portal.registers import rates, sources
 from portal.registers.client import NotRegistered, Register, RegisterUnavailable
@@ -61,7 +61,7 @@ def missing_rates(bank: Register, currency: str) -> Sequence[QuotedRate]:
 def forget_sent_forms() -> None:
     """Forget which forms were sent long ago."""
     with transaction():
-        repeats.forget_old_forms(now=clock.now())
+        double_submits.forget_old_forms(now=clock.now())
 
 
 #: ANALYZE passes over empty tables, and SQLite takes what it knows nothing of for a million rows.

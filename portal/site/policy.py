@@ -18,7 +18,7 @@ def staff(actor: Actor) -> bool:
     return actor.is_staff_of_any
 
 
-def somebody(actor: Actor | None) -> bool:
+def is_signed_in(actor: Actor | None) -> bool:
     """Anybody who is signed in."""
     return actor is not None
 
@@ -28,7 +28,7 @@ def colleague(actor: Actor | None) -> bool:
     return actor is not None and staff(actor)
 
 
-def author(actor: Actor, _page: Page) -> bool:
+def edits_page(actor: Actor, _page: Page) -> bool:
     """Somebody who may publish a new text of a page."""
     return editor(actor)
 
@@ -38,6 +38,6 @@ def edits_cluster(actor: Actor, _cluster: Cluster) -> bool:
     return administrator(actor)
 
 
-def mender(actor: Actor, _job: Job) -> bool:
+def retries_job(actor: Actor, _job: Job) -> bool:
     """Somebody who may have failed work tried again, or discard a letter."""
     return administrator(actor)

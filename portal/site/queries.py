@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, ScalarSelect, Select, func, literal, select, true
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -39,13 +39,13 @@ def published_text(key: str) -> PageRevision | None:
 
 def plain_page(key: str, *, actor: Actor | None) -> PageRevision:
     """Find the text of a plain page for anybody. Raises Missing while nobody has written it."""
-    return present(published_text(key))
+    return require_found(published_text(key))
 
 
 def page(key: str, *, actor: Actor) -> Page:
     """Find a page with the text that is published now."""
     pages = Page.visible_to(actor).where(Page.key == key)
-    return present(db.session.scalar(pages.options(joinedload(Page.revision))))
+    return require_found(db.session.scalar(pages.options(joinedload(Page.revision))))
 
 
 def pages() -> Sequence[ResultRow]:
@@ -91,13 +91,13 @@ def revision(key: str, number: int, *, actor: Actor) -> PageRevision:
     revisions = PageRevision.visible_to(actor).where(
         PageRevision.page_key == key, PageRevision.number == number
     )
-    return present(db.session.scalar(revisions))
+    return require_found(db.session.scalar(revisions))
 
 
 def cluster(*, actor: Actor) -> Cluster:
     """Find the cluster that this portal serves."""
     clusters: Select[Cluster] = select(Cluster)
-    return present(db.session.scalar(clusters))
+    return require_found(db.session.scalar(clusters))
 
 
 def failed_jobs(mark: str | None, *, actor: Actor) -> PageOfRows:
@@ -112,13 +112,13 @@ def failed_jobs(mark: str | None, *, actor: Actor) -> PageOfRows:
 def failed_job(id: UUID, *, actor: Actor) -> Job:
     """Find one piece of failed work, which another administrator may be retrying too."""
     jobs = Job.visible_to(actor).where(Job.id == id, Job.failed_at.is_not(None))
-    return present(db.session.scalar(jobs.with_for_update()))
+    return require_found(db.session.scalar(jobs.with_for_update()))
 
 
 def failed_letter(id: UUID, *, actor: Actor) -> Job:
     """Find the job of a letter that could not be sent."""
     jobs = Job.visible_to(actor).where(Job.id == id, *mail.GIVEN_UP)
-    return present(db.session.scalar(jobs.with_for_update()))
+    return require_found(db.session.scalar(jobs.with_for_update()))
 
 
 def select_worker_last_heard() -> ColumnElement[datetime]:
@@ -176,10 +176,10 @@ def letters(mark: str | None, recipient: str) -> PageOfRows:
 
 def letter(id: UUID) -> OutgoingMail:
     """Find a letter of the demo."""
-    return present(db.session.get(OutgoingMail, id))
+    return require_found(db.session.get(OutgoingMail, id))
 
 
 def person(*, actor: Actor) -> Person:
     """Find the person who is asking."""
     people: Select[Person] = Person.visible_to(actor).where(Person.id == actor.id)
-    return present(db.session.scalar(people))
+    return require_found(db.session.scalar(people))

@@ -61,12 +61,12 @@ def came_from_us(headers: Mapping[str, str], hosts: frozenset[str]) -> bool:
         return False
 
 
-def impersonal(arguments: Mapping[str, object]) -> Mapping[str, str]:
+def redacted_arguments(arguments: Mapping[str, object]) -> Mapping[str, str]:
     """Return what a job was told, without anything that may say who it is about."""
-    return {name: plain(value) for name, value in arguments.items()}
+    return {name: redact_value(value) for name, value in arguments.items()}
 
 
-def plain(value: object) -> str:
+def redact_value(value: object) -> str:
     """Return a key or a number as it is, and anything else only as a mark."""
     if isinstance(value, bool | int | float):
         return str(value)

@@ -23,9 +23,9 @@ from portal.models import (
     TokenPurpose,
 )
 from portal.platform import audit, files, jobs, mail, signals, tokens
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.auth.who import actor_of
-from portal.platform.cluster import forget
+from portal.platform.cluster import forget_profile
 from portal.platform.database import update_rows
 from portal.platform.versions import require_version
 from portal.site import first_pages, rules
@@ -137,7 +137,7 @@ def found_cluster(
     write_first_pages(details, now=now)
     signals.send(signals.CLUSTER_FOUNDED, now=now)
     audit.record(SiteAction.SET_UP, cluster, actor=actor, now=now)
-    forget()
+    forget_profile()
     return cluster
 
 
@@ -177,15 +177,15 @@ def change_cluster(
         setattr(cluster, name, value)
     save_logo(cluster, logo, actor=actor)
     changed = [name for name, value in asdict(details).items() if before[name] != value]
-    about = About(details={"changed": changed + ["logo"] * bool(logo)}, internal=True)
+    about = AuditContext(details={"changed": changed + ["logo"] * bool(logo)}, internal=True)
     audit.record(SiteAction.CLUSTER_CHANGED, cluster, actor=actor, now=now, about=about)
-    forget()
+    forget_profile()
 
 
 def save_logo(cluster: Cluster, logo: files.Upload | None, *, actor: Actor) -> None:
     """Give the cluster a logo, if there is a new one."""
     if logo:
-        file = files.keep(logo, owner_type="cluster", owner_id=cluster.id, actor=actor)
+        file = files.store_upload(logo, owner_type="cluster", owner_id=cluster.id, actor=actor)
         former_id, cluster.logo_id = cluster.logo_id, file.id
         if former_id:
             db.session.flush()
@@ -209,7 +209,7 @@ def edit_page(
     revision = add_revision(page.key, number, words, actor=actor, now=now)
     page.revision_id = revision.id
     note = f"{page.key} {number}"
-    about = About(details={"page": note}, internal=True)
+    about = AuditContext(details={"page": note}, internal=True)
     audit.record(SiteAction.PAGE_EDITED, page, actor=actor, now=now, about=about)
     return revision
 
@@ -234,21 +234,23 @@ def add_revision(
 def retry(job: Job, *, actor: Actor, now: datetime) -> None:
     """Have failed work tried again from the beginning."""
     jobs.retry(job, now=now)
-    about = About(details={"job": job.name}, internal=True)
+    about = AuditContext(details={"job": job.name}, internal=True)
     audit.record(SiteAction.JOB_RETRIED, job, actor=actor, now=now, about=about)
 
 
 def retry_all(cluster: Cluster, *, actor: Actor, now: datetime) -> None:
     """Have all failed work tried again, and all e-mail that waits for the mail server sent now."""
     mail.end_outage(now=now)
-    about = About(details={"jobs": jobs.retry_all(now=now)}, internal=True)
+    about = AuditContext(details={"jobs": jobs.retry_all(now=now)}, internal=True)
     audit.record(SiteAction.JOBS_RETRIED, cluster, actor=actor, now=now, about=about)
 
 
 def discard_letter(job: Job, *, actor: Actor, now: datetime) -> None:
     """Discard a letter that was given up."""
     mail.discard([job.id], now=now)
-    audit.record(SiteAction.LETTER_DISCARDED, job, actor=actor, now=now, about=About(internal=True))
+    audit.record(
+        SiteAction.LETTER_DISCARDED, job, actor=actor, now=now, about=AuditContext(internal=True)
+    )
 
 
 def discard_letters(cluster: Cluster, *, actor: Actor, now: datetime) -> None:
@@ -256,7 +258,7 @@ def discard_letters(cluster: Cluster, *, actor: Actor, now: datetime) -> None:
     some, number = select(Job.id).where(*mail.GIVEN_UP).order_by(Job.id).limit(500), 0
     while ids := db.session.scalars(some).all():
         number += mail.discard(ids, now=now)
-    about = About(details={"jobs": number}, internal=True)
+    about = AuditContext(details={"jobs": number}, internal=True)
     audit.record(SiteAction.LETTERS_DISCARDED, cluster, actor=actor, now=now, about=about)
 
 
@@ -265,5 +267,5 @@ def choose_language(person: Person, language: str, *, actor: Actor, now: datetim
     if person.language == language:
         return
     person.language = language
-    about = About(details={"language": language}, internal=True)
+    about = AuditContext(details={"language": language}, internal=True)
     audit.record(SiteAction.LANGUAGE_CHOSEN, person, actor=actor, now=now, about=about)

@@ -5,7 +5,7 @@ from flask import Flask
 from portal.web import context, error_pages, files, headers, requestlog
 from portal.web.access import require_guards
 
-__all__ = ["require_guards", "init_app"]
+__all__ = ["init_app", "require_guards"]
 
 
 def init_app(app: Flask) -> None:

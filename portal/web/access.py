@@ -21,7 +21,6 @@ from portal.web.view_wrapper import GuardedView, MakeForm, View, wrap_view
 __all__ = [
     "MissingGuard",
     "allows",
-    "require_guards",
     "current_actor",
     "everyone",
     "find_actor",
@@ -29,6 +28,7 @@ __all__ = [
     "guard_of",
     "request_time",
     "require_fresh_proof",
+    "require_guards",
     "sees",
     "signed_in",
 ]

@@ -64,10 +64,10 @@ def init_app(app: Flask) -> None:
         csrf_token=unsent_forms.form_token,
         texts_to_copy=unsent_forms.texts_to_copy,
     )
-    app.context_processor(surroundings)
+    app.context_processor(template_context)
 
 
-def surroundings() -> dict[str, object]:
+def template_context() -> dict[str, object]:
     """Return what a page knows of its reader; a stranger's page touches no session.
 
     A letter that a job writes is no page, and knows nothing but what it is given.

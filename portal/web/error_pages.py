@@ -144,7 +144,7 @@ def explain(reason: Sentence, status: int) -> ResponseReturnValue:
         return {"error": translate_sentence(reason)}, status
     written = None if status in UNREAD else unsent_forms.own_form()
     if status >= 500:
-        return plainly(reason, status, written), status
+        return render_bare_page(reason, status, written), status
     try:
         page = render_template(
             "errors/refused.html",
@@ -156,11 +156,11 @@ def explain(reason: Sentence, status: int) -> ResponseReturnValue:
             wanted=wanted_address(),
         )
     except outages.UNAVAILABLE:
-        page = plainly(reason, status, written)
+        page = render_bare_page(reason, status, written)
     return page, status
 
 
-def plainly(reason: Sentence, status: int, written: unsent_forms.SentForm | None) -> str:
+def render_bare_page(reason: Sentence, status: int, written: unsent_forms.SentForm | None) -> str:
     """Write the page without asking who reads it or whose portal it is: that may be what broke."""
     page = current_app.jinja_env.get_template("errors/refused.html")
     chosen = request.cookies.get(THEME)

@@ -8,7 +8,7 @@ from uuid import UUID
 from flask import Blueprint, Response
 from sqlalchemy import select
 
-from portal.core.errors import Missing, present
+from portal.core.errors import Missing, require_found
 from portal.extensions import db
 from portal.models import Actor, StoredFile
 from portal.platform import files
@@ -29,7 +29,7 @@ OWNERS: dict[str, Owner] = {}
 
 def visible_file(id: UUID, *, actor: Actor | None) -> StoredFile:
     """Find a file whose owner this visitor may see. Raises Missing otherwise."""
-    row = present(db.session.scalar(select(StoredFile).where(StoredFile.id == id)))
+    row = require_found(db.session.scalar(select(StoredFile).where(StoredFile.id == id)))
     may = OWNERS.get(row.owner_type)
     if may is None or not may(row.owner_id, actor=actor):
         raise Missing

@@ -9,13 +9,13 @@ from flask_babel import lazy_gettext as _
 
 from portal.platform import language
 from portal.platform.money import parse_amount
-from portal.web.forms.fields import DisplayValue, Trimmed
+from portal.web.forms.fields import DisplayValue, TrimmedField
 
 #: No price of ours has more figures.
 MOST_ORE = 100_000_000
 
 
-class KronerField(DisplayValue, Trimmed):
+class KronerField(DisplayValue, TrimmedField):
     """An amount in kroner, kept in øre; 0 is an amount too."""
 
     data: Any

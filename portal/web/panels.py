@@ -19,7 +19,7 @@ from portal.models import Actor, Organisation
 
 
 @dataclass(frozen=True, kw_only=True)
-class Line:
+class DeskItem:
     """One thing on somebody's desk: what, why, when, and where to go.
 
     `due` is when it must be done, `since` when it began to wait; `waits` sets apart what needs
@@ -53,7 +53,7 @@ class Panel:
 class DeskLines(Protocol):
     """What a room puts on a desk."""
 
-    def __call__(self, *, actor: Actor, now: datetime) -> Iterable[Line]:
+    def __call__(self, *, actor: Actor, now: datetime) -> Iterable[DeskItem]:
         """Return its lines for this person."""
 
 
@@ -135,14 +135,14 @@ PARTS = (
 )
 
 
-def desk(actor: Actor, *, now: datetime) -> tuple[Sequence[Line], Sequence[Line]]:
+def desk(actor: Actor, *, now: datetime) -> tuple[Sequence[DeskItem], Sequence[DeskItem]]:
     """Return what needs this person, the most urgent first, and what merely comes next."""
     lines = [line for room in DESK for line in room(actor=actor, now=now)]
     lines.sort(key=lambda line: (not line.outage, urgency(line, now=now)))
     return [line for line in lines if line.waits], [line for line in lines if not line.waits]
 
 
-def urgency(line: Line, *, now: datetime) -> tuple[int, datetime]:
+def urgency(line: DeskItem, *, now: datetime) -> tuple[int, datetime]:
     """Return what lines are sorted by: a day that is weeks away does not go before what waits."""
     if line.due is None:
         return 1, line.since or now
@@ -194,3 +194,7 @@ def show(page: Context, panel: Panel) -> Markup:
     known = {**page.get_all(), **panel.context, "panel": panel}
     parts = template.root_render_func(template.new_context(known, shared=True))
     return Markup("".join(parts))  # noqa: S704 - a template has escaped it already
+
+
+#: The name of earlier versions, which other programs may use.
+Line = DeskItem

@@ -16,7 +16,7 @@ ENCODINGS = ("br", "gzip")
 WORTHWHILE = 1024
 
 
-def places(file: Path, folder: Path) -> dict[str, str]:
+def compressed_paths(file: Path, folder: Path) -> dict[str, str]:
     """Return where the small copies of a file would be, by encoding."""
     if file.suffix not in ENDINGS or file.stat().st_size < WORTHWHILE:
         return {}
@@ -24,14 +24,14 @@ def places(file: Path, folder: Path) -> dict[str, str]:
     return {encoding: str(folder / f"{mark}.{encoding}") for encoding in ENCODINGS}
 
 
-def make(files: Iterable[Path], folder: Path) -> None:
+def make_copies(files: Iterable[Path], folder: Path) -> None:
     """Make the copies that are missing, and drop those of contents that are no more."""
     import brotli  # type: ignore[import-untyped]  # noqa: PLC0415 - no web server compresses these
 
     folder.mkdir(mode=0o700, exist_ok=True)
     wanted = set()
     for file in filter(Path.is_file, files):
-        for encoding, place in places(file, folder).items():
+        for encoding, place in compressed_paths(file, folder).items():
             wanted.add(place)
             if not os.path.exists(place):
                 content = file.read_bytes()

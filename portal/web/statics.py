@@ -40,7 +40,7 @@ class Statics(WhiteNoise):  # type: ignore[misc]  # no type hints
         self.add_mime_headers(headers, path, url)
         self.add_cache_headers(headers, path, url)
         headers["X-Content-Type-Options"] = "nosniff"
-        encodings = static_compression.places(Path(path), self.compressed)
+        encodings = static_compression.compressed_paths(Path(path), self.compressed)
         return StaticFile(path, headers.items(), encodings=encodings)
 
     def __call__(self, environ: WSGIEnvironment, start_response: Start) -> Iterable[bytes]:

@@ -50,7 +50,7 @@ def form_token() -> str:
     actor = find_actor_if_known()
     reader = actor.id.hex if actor else ""
     if TOKEN not in session or reader_in(session[TOKEN]) not in {"", reader}:
-        session[TOKEN] = f"{tokens.fresh()}.{reader}"
+        session[TOKEN] = f"{tokens.new_secret()}.{reader}"
     return str(generate_csrf())
 
 

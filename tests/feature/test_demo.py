@@ -108,7 +108,7 @@ def test_everybody_whose_sign_in_is_printed_can_use_the_password(demo_app: Flask
         "programmes", "membership", "events", "editor", "admin",
     ):  # fmt: skip
         person = db.session.scalars(select(Person).filter_by(email=f"{name}@demo.example")).one()
-        assert passwords.fits(person.password_hash, PASSWORD)
+        assert passwords.verify_password(person.password_hash, PASSWORD)
         assert person.verified_at is not None
 
 
@@ -116,7 +116,7 @@ def test_nobody_else_can_sign_in(demo_app: Flask) -> None:
     others = select(Person.password_hash).where(Person.email.not_like("%@demo.example")).distinct()
     hashes = db.session.scalars(others).all()
     assert len(hashes) == 1
-    assert not passwords.fits(hashes[0], PASSWORD)
+    assert not passwords.verify_password(hashes[0], PASSWORD)
 
 
 def test_staff_of_every_role_are_there_and_two_for_programmes(demo_app: Flask) -> None:

@@ -81,7 +81,7 @@ def test_the_new_sign_ins_have_their_roles(demo_app: Flask) -> None:
     [standing] = actor_of(coordinator, now=NOW).standings
     assert (standing.organisation_name, standing.role.value) == ("Steinvik Sport", "representative")
     for name in ("coordinator", "editor", "events"):
-        assert passwords.fits(person(name).password_hash, PASSWORD)
+        assert passwords.verify_password(person(name).password_hash, PASSWORD)
 
 
 def test_events_stand_in_every_way_but_under_way(demo_app: Flask) -> None:

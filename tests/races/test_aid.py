@@ -35,7 +35,7 @@ pytestmark = pytest.mark.both_databases
 
 OFFERS, EACH = 4, 100_000_00
 
-rooms = queries.rooms
+rooms = queries.ceiling_rooms
 
 
 def offer(organisation_id: UUID, scheme_id: UUID, about_id: UUID) -> None:
@@ -68,7 +68,7 @@ def with_care(_everybody: Barrier) -> None:
         sleep(0.05)
         return found
 
-    queries.rooms = pause_first
+    queries.ceiling_rooms = pause_first
 
 
 def without_lock(everybody: Barrier) -> None:
@@ -83,7 +83,7 @@ def without_lock(everybody: Barrier) -> None:
         begin(writing=True)
         return found
 
-    queries.rooms = look
+    queries.ceiling_rooms = look
 
 
 def count_together(everybody: Barrier) -> None:
@@ -93,10 +93,10 @@ def count_together(everybody: Barrier) -> None:
     def look(*given, **more):
         found = rooms(*given, **more)
         everybody.wait(60)
-        queries.rooms = lambda *_given, **_more: found
+        queries.ceiling_rooms = lambda *_given, **_more: found
         return found
 
-    queries.rooms = look
+    queries.ceiling_rooms = look
 
 
 @pytest.fixture

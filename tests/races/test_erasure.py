@@ -39,7 +39,7 @@ from portal.models import (
 )
 from portal.platform import jobs, mail
 from portal.platform.database import transaction
-from portal.platform.newcomers import InvitedPerson
+from portal.platform.invitees import InvitedPerson
 from portal.platform.smtp import AddressRefused
 from tests.factories.base import days
 from tests.races.concurrency import load_actor

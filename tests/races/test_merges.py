@@ -42,7 +42,7 @@ from portal.models import (
     Person,
 )
 from portal.platform.database import begin, separate_transaction, transaction
-from portal.platform.newcomers import InvitedPerson
+from portal.platform.invitees import InvitedPerson
 from portal.programmes.service import applications, cohorts
 from tests.races.concurrency import Race, load_actor, no_patch
 from tests.support.overlaps import meanwhile

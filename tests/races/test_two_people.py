@@ -112,7 +112,7 @@ def test_nothing_begins_for_a_company_that_leaves(overlap, make, staff, place, n
     terms, day = mentorings.Terms(goal="A customer", hours=1), days(9).date()
 
     def give(template, cohort, **by) -> None:
-        milestone_templates.give([template], cohort, None, due_on=day, **by)
+        milestone_templates.plan_from_templates([template], cohort, None, due_on=day, **by)
 
     second = {
         "book": deed(founder, mentor_sessions.book, hour, place.id, topic="Prices"),

@@ -37,7 +37,7 @@ def nothing_else(environ, start_response):
 
 
 def make(place):
-    static_compression.make((place / "static").iterdir(), place / "compressed")
+    static_compression.make_copies((place / "static").iterdir(), place / "compressed")
 
 
 def test_a_browser_gets_the_smallest_copy_that_it_can_read(place, visit):

@@ -24,7 +24,7 @@ from sqlalchemy.orm import aliased, joinedload
 from portal.aid.queries import groups, ledger
 from portal.aid.queries.granted_terms import as_granted
 from portal.aid.rules import AidRoom, years_before
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -123,10 +123,10 @@ def account(slug: str, *, actor: Actor) -> Organisation:
     query = select(Organisation).where(Organisation.id == surviving_id.scalar_subquery())
     if not actor.works_on(StaffRole.PROGRAMMES):
         query = query.where(Organisation.id.in_(actor.organisation_ids))
-    return present(db.session.scalar(query))
+    return require_found(db.session.scalar(query))
 
 
-def rooms(organisation: Organisation, *, today: date) -> Sequence[SchemeRoom]:
+def scheme_rooms(organisation: Organisation, *, today: date) -> Sequence[SchemeRoom]:
     """Return what is left to an organisation of each ceiling.
 
     Of those that are not offered any more, it is told where some of it is used.
@@ -135,7 +135,7 @@ def rooms(organisation: Organisation, *, today: date) -> Sequence[SchemeRoom]:
     all_rooms = [
         SchemeRoom(scheme=scheme, room=room, today=today)
         for scheme, room in zip(
-            schemes, ledger.rooms(organisation.id, schemes, on=today), strict=True
+            schemes, ledger.ceiling_rooms(organisation.id, schemes, on=today), strict=True
         )
     ]
     return [each for each in all_rooms if each.scheme.archived_at is None or each.used]
@@ -268,13 +268,13 @@ def entry(id: UUID, *, actor: Actor) -> AidEntry:
     """Find a line of the ledger with its organisation. Raises Missing."""
     query = AidEntry.visible_to(actor).where(AidEntry.id == id)
     whole = query.options(joinedload(AidEntry.organisation), joinedload(AidEntry.scheme))
-    return present(db.session.scalar(whole))
+    return require_found(db.session.scalar(whole))
 
 
 def own_grant(id: UUID, *, actor: Actor) -> AidEntry:
     """Find aid that the cluster gave: it vouches for no other line. Raises Missing."""
     line = entry(id, actor=actor)
-    return present(line if line.kind in ledger.OUR_GRANTS else None)
+    return require_found(line if line.kind in ledger.OUR_GRANTS else None)
 
 
 def places_to_sign(
@@ -349,12 +349,12 @@ def link(id: UUID, *, actor: Actor) -> ControlLink:
     query = select(ControlLink).where(ControlLink.id == id)
     if not actor.works_on(StaffRole.PROGRAMMES):
         query = query.where(ControlLink.id.is_(None))
-    return present(db.session.scalar(query))
+    return require_found(db.session.scalar(query))
 
 
 def scheme(id: UUID, *, actor: Actor) -> AidScheme:
     """Find a legal basis. Raises Missing."""
-    return present(db.session.get(AidScheme, id))
+    return require_found(db.session.get(AidScheme, id))
 
 
 def waits_for_judgement() -> ColumnElement[bool]:
@@ -411,7 +411,7 @@ def to_register(mark: str | None = None, *, size: int = LINES) -> PageOfRows:
 def notice(entry_id: UUID, *, actor: Actor) -> AidNotice:
     """Find what follows a grant. Raises Missing."""
     if not actor.works_on(StaffRole.PROGRAMMES):
-        return present(None)
+        return require_found(None)
     query = select(AidNotice).where(AidNotice.entry_id == entry_id)
     whole = joinedload(AidNotice.entry).joinedload(AidEntry.organisation)
-    return present(db.session.scalar(query.options(whole)))
+    return require_found(db.session.scalar(query.options(whole)))

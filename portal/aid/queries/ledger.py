@@ -29,7 +29,7 @@ from portal.aid.rules import (
     controlled_together,
     years_before,
 )
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     AidEntry,
@@ -67,7 +67,7 @@ DatedLink = tuple[UUID, UUID, date, date | None]
 
 def scheme(key: str) -> AidScheme:
     """Return a legal basis by its key. Raises Missing when there is none."""
-    return present(db.session.scalar(select(AidScheme).where(AidScheme.key == key)))
+    return require_found(db.session.scalar(select(AidScheme).where(AidScheme.key == key)))
 
 
 def schemes(*, including: Collection[str] = ()) -> Sequence[AidScheme]:
@@ -91,7 +91,7 @@ def all_schemes(*which: ColumnElement[bool]) -> Sequence[AidScheme]:
     return db.session.scalars(select(AidScheme).where(*which).order_by(*order)).all()
 
 
-def rooms(
+def ceiling_rooms(
     organisation_id: UUID, schemes: Sequence[AidScheme], *, on: date, but: Row | None = None
 ) -> Sequence[AidRoom]:
     """Return what counts for an organisation under some ceilings, from a day on: two statements.
@@ -139,7 +139,7 @@ def undertaking_of(
 
     def undertaking(day: date) -> Collection[UUID]:
         active_links = [
-            (one, other) for one, other, first, last in links if holds(first, last, day)
+            (one, other) for one, other, first, last in links if link_holds_on(first, last, day)
         ]
         return with_parts(controlled_together(organisation_id, active_links), merged)
 
@@ -180,7 +180,7 @@ def open_offers(sums: Sequence[ResultRow], scheme: AidScheme) -> dict[UUID, int]
     return offers
 
 
-def holds(first: date, last: date | None, day: date) -> bool:
+def link_holds_on(first: date, last: date | None, day: date) -> bool:
     """Tell whether a link holds on a day: its last day is exclusive."""
     return first <= day and (last is None or day < last)
 
@@ -290,7 +290,9 @@ def granted_on_history(organisation_id: UUID, together: Collection[UUID]) -> dat
 def counted_with(*organisation_ids: UUID, on: date) -> Collection[UUID]:
     """Return organisations with all that count together with one of them on a day."""
     links, _merged = links_and_merges()
-    active_links = [(one, other) for one, other, first, last in links if holds(first, last, on)]
+    active_links = [
+        (one, other) for one, other, first, last in links if link_holds_on(first, last, on)
+    ]
     ids, linked = set(organisation_ids), {id for link in active_links for id in link}
     return ids.union(*(controlled_together(each, active_links) for each in ids & linked))
 

@@ -52,7 +52,7 @@ def require_room(
     `values` has one legal basis at least. Return who counts together with the company.
     """
     organisation, on = queries.survivor_of(organisation), today(now=now)
-    rooms = queries.rooms(organisation.id, list(values), on=on, but=about)
+    rooms = queries.ceiling_rooms(organisation.id, list(values), on=on, but=about)
     together = rooms[0].undertaking(on)
     if needs_history:
         require_history(organisation, together)

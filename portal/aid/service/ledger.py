@@ -41,7 +41,7 @@ from portal.models import (
     Row,
 )
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.database import lock_by_name
 from portal.platform.language import in_both
@@ -435,5 +435,5 @@ def record(action: AidAction, entry: AidEntry, *, actor: Actor, now: datetime) -
         context: dict[str, Any] = {"details": audit.in_both("part", own_words)}
     else:
         context = {"note": own_words}
-    about = About(organisation_id=entry.organisation_id, **context)
+    about = AuditContext(organisation_id=entry.organisation_id, **context)
     audit.record(action, entry, actor=actor, now=now, about=about)

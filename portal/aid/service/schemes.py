@@ -17,7 +17,7 @@ from portal.core.wording import N_, Bilingual, Money, Sentence
 from portal.extensions import db
 from portal.models import PORTAL, Actor, AidScheme, Cluster, CompanyRecord, Organisation, ResultRow
 from portal.platform import audit, cluster
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.exchange_rates import EURO, KRONER, store_rate
 from portal.platform.language import in_both, localized_text, translate
@@ -88,7 +88,9 @@ def edit(
         return
     require_free_names(words, former=former)
     # Notices and lines for the register of earlier grants go on quoting these.
-    about = About(details={"former": former, **audit.in_both("part", describe_limits(scheme))})
+    about = AuditContext(
+        details={"former": former, **audit.in_both("part", describe_limits(scheme))}
+    )
     for name in FIELDS:
         setattr(scheme, name, words[name])
     audit.record(AidAction.SCHEME_EDITED, scheme, actor=actor, now=now, about=about)
@@ -131,7 +133,7 @@ def correct_industry(organisation: Organisation, code: str, *, actor: Actor, now
     if not code:
         record = update(CompanyRecord).filter_by(organisation_id=organisation.id)
         db.session.execute(record.values(retry_at=now))
-    about = About(organisation_id=organisation.id, note=code)
+    about = AuditContext(organisation_id=organisation.id, note=code)
     audit.record(AidAction.INDUSTRY_CORRECTED, organisation, actor=actor, now=now, about=about)
 
 
@@ -141,7 +143,7 @@ def enter_rate(
     """Save the euro rate of today, or correct that of an earlier day. The ledger keeps its own."""
     day = on or today(now=now)
     store_rate(EURO, day, rate, source=source, now=now)
-    about = About(note=f"{day}: 1 {EURO} = {rate} {KRONER} ({source})")
+    about = AuditContext(note=f"{day}: 1 {EURO} = {rate} {KRONER} ({source})")
     subject = db.session.scalars(select(Cluster)).one()
     audit.record(AidAction.RATE_ENTERED, subject, actor=actor, now=now, about=about)
 

@@ -20,7 +20,7 @@ from portal.models import (
     Reminder,
 )
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 
 ITSELF = Sentence(N_("Choose another company: nobody controls itself."))
@@ -152,7 +152,7 @@ def confirm_history(
         history = AidHistory(organisation_id=organisation.id, created_at=now)
         db.session.add(history)
     history.confirmed_at, history.confirmed_by_id, history.note = now, actor.id, note
-    about = About(note=note)
+    about = AuditContext(note=note)
     audit.record(AidAction.HISTORY_CONFIRMED, organisation, actor=actor, now=now, about=about)
     return history
 
@@ -173,5 +173,5 @@ def record(action: AidAction, link: ControlLink, *, actor: Actor, now: datetime)
 
     How staff know of it is left out: the company reads its timeline.
     """
-    about = About(organisation_id=link.child.id)
+    about = AuditContext(organisation_id=link.child.id)
     audit.record(action, link, actor=actor, now=now, about=about)

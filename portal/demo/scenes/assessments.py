@@ -5,7 +5,7 @@ from typing import Any
 
 from uuid_utils.compat import uuid7
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.demo import pictures
 from portal.demo.content import Entry, read
 from portal.demo.staff import OFFICE
@@ -33,7 +33,7 @@ from portal.models import (
 )
 from portal.platform.database import transaction
 from portal.platform.files import Upload
-from portal.platform.newcomers import InvitedPerson
+from portal.platform.invitees import InvitedPerson
 
 
 def schedule(demo: Demo, *, locked_hash: str) -> None:
@@ -193,4 +193,4 @@ def score_of(position: int) -> AssessmentScore:
 
 def current_assessment() -> Assessment:
     """Return the assessment that has no result yet."""
-    return present(queries.under_way())
+    return require_found(queries.under_way())

@@ -17,7 +17,7 @@ from portal.models import (
     Organisation,
     SeatRole,
 )
-from portal.platform.newcomers import InvitedPerson
+from portal.platform.invitees import InvitedPerson
 
 WORDS = {"kind": BodyKind, "audience": GovernanceAudience, "joining": BodyJoining}
 #: What an entry says beside the terms of its body.

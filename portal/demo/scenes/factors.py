@@ -11,7 +11,7 @@ from portal.demo.content import Entry, read
 from portal.demo.steps import Demo
 from portal.extensions import db
 from portal.members.accounts import one_time_codes
-from portal.members.accounts.passkey_ceremonies import Registration
+from portal.members.accounts.passkey_ceremonies import NewPasskey
 from portal.members.accounts.queries import factors
 from portal.members.accounts.service import (
     authenticator_apps,
@@ -56,7 +56,7 @@ def make_codes(demo: Demo, entry: Entry, locked_hash: str, *, now: datetime) -> 
 
 def add_passkey(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let somebody else add a passkey."""
-    registration = Registration(
+    registration = NewPasskey(
         credential_id=KEY, public_key=KEY, sign_count=0, transports=["internal", "hybrid"],
         synced=True, backed_up=True,
     )  # fmt: skip

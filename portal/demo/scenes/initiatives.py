@@ -143,7 +143,9 @@ def request_of(entry: Entry) -> HelpRequest:
 def ask_question(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Ask the company something first."""
     _at, text = entry["question"]
-    requests.question(request_of(entry), text, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now)
+    requests.ask_company(
+        request_of(entry), text, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now
+    )
 
 
 def decline_request(demo: Demo, entry: Entry, *, now: datetime) -> None:

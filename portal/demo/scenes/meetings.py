@@ -112,7 +112,7 @@ def answer_call(demo: Demo, entry: Entry, name: str, *, now: datetime) -> None:
 def record_meeting(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Say that everybody came but the deputies, write the minutes, and number what was resolved."""
     meeting, actor = meeting_of(entry), demo.actor(OFFICE, now=now)
-    seats = [place.seat for place in queries.places(meeting, now=now)]
+    seats = [place.seat for place in queries.counted_seats(meeting, now=now)]
     presences = {seat.id: Presence.PRESENT for seat in seats if not seat.deputy_of_id}
     attendance.save_attendance(meeting, presences, actor=actor, now=now)
     for item_entry in entry["item"]:

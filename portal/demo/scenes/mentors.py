@@ -11,7 +11,7 @@ from portal.demo.staff import PROGRAMME_LEAD
 from portal.demo.steps import Demo, one
 from portal.extensions import db
 from portal.models import Mentor, Mentoring, MentorSession, Service, SessionSide, SessionState
-from portal.platform.newcomers import InvitedPerson
+from portal.platform.invitees import InvitedPerson
 from portal.programmes.rules.mentor_sessions import OfficeHours
 from portal.programmes.service import mentor_reports, mentor_sessions, mentorings, mentors
 
@@ -53,7 +53,7 @@ def mentor_of(demo: Demo, name: str) -> Mentor:
 
 def accept_invitation(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let a mentor accept the invitation."""
-    profile = mentors.Profile(
+    profile = mentors.MentorProfile(
         hours_a_month=entry["hours"],
         about=entry["about"],
         trades=[demo.tags[key].id for key in entry["trades"]],

@@ -108,7 +108,7 @@ def register_organisation(
     number = entry.get("number")
     foreign = entry.get("country", "NO") != "NO"
     kind = NumberKind.FOREIGN if foreign else NumberKind.NORWEGIAN
-    registration = organisations_service.Registration(
+    registration = organisations_service.RegistryNumber(
         number_kind=kind if number else NumberKind.NONE,
         number=number,
         country=entry.get("country", "NO"),
@@ -120,10 +120,10 @@ def register_organisation(
         registration, facts, tags=tags, logo=demo.uploads[entry["key"]], actor=actor, now=now
     )
     demo.organisations[entry["key"]] = row
-    visibility = organisations_service.Shown(
+    visibility = organisations_service.PublicVisibility(
         listed=entry.get("listed", True), shows_people=entry.get("shows_people", False)
     )
-    if visibility != organisations_service.Shown():
+    if visibility != organisations_service.PublicVisibility():
         actor, version = demo.actor(first.name, now=now), row.version
         organisations_service.edit_organisation(
             row, facts, shown=visibility, tags=tags, version=version, actor=actor, now=now

@@ -9,7 +9,7 @@ from portal.demo.staff import PROGRAMME_MANAGER
 from portal.demo.steps import Demo, one
 from portal.extensions import db
 from portal.models import CallStage, CommentRule, Review, Reviewer, StageKind
-from portal.platform.newcomers import InvitedPerson
+from portal.platform.invitees import InvitedPerson
 from portal.programmes.queries import assignment as pools
 from portal.programmes.queries.reviews import REMINDERS
 from portal.programmes.queries.stages import stages

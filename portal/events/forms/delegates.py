@@ -46,7 +46,7 @@ from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.versions import short_hash
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import MarkedText, MaxLength, Prose, Trimmed
+from portal.web.forms.fields import MarkedText, MaxLength, Prose, TrimmedField
 from portal.web.forms.form import BlankForm, Form, SeenFingerprint
 from portal.web.forms.reasons import ReasonInBothLanguages
 
@@ -100,10 +100,12 @@ class DetailsForm(Form):
 
     seen = HiddenField()
     seen_details = SeenFingerprint()
-    name = Trimmed(_("Name"), validators=[InputRequired(_("Write the name.")), LINE], render_kw=OFF)
-    title = Trimmed(_("Job title"), validators=[LINE], render_kw=OFF)
+    name = TrimmedField(
+        _("Name"), validators=[InputRequired(_("Write the name.")), LINE], render_kw=OFF
+    )
+    title = TrimmedField(_("Job title"), validators=[LINE], render_kw=OFF)
     phone = phone_field()
-    purchase_reference = Trimmed(
+    purchase_reference = TrimmedField(
         _("Purchase reference"),
         description=_("It is the same for all who were registered together."),
         validators=[LINE],
@@ -114,7 +116,7 @@ class DetailsForm(Form):
         """Fill in what is known; whoever binds the organisation can mend what its invoice says."""
         reference = delegate.registration.purchase_reference
         form = cls(obj=delegate, purchase_reference=reference, seen=short_hash(delegate.email))
-        if not (delegate.price_ore and policy.binds(current_actor(), delegate)):
+        if not (delegate.price_ore and policy.binds_delegate(current_actor(), delegate)):
             del form.purchase_reference
         saved = queries.details_of(delegate, with_reference="purchase_reference" in form)
         form.seen_details.current = short_hash(saved)
@@ -131,9 +133,9 @@ class SubstituteForm(Form):
 
     seen = HiddenField()
     who = SelectField(_("Who comes instead?"))
-    name = Trimmed(_("Name"), validators=[LINE], render_kw=OFF)
+    name = TrimmedField(_("Name"), validators=[LINE], render_kw=OFF)
     email = email_field(_("E-mail"), Optional())
-    title = Trimmed(_("Job title"), validators=[LINE], render_kw=OFF)
+    title = TrimmedField(_("Job title"), validators=[LINE], render_kw=OFF)
     phone = phone_field()
     colleagues: dict[str, Colleague]
 
@@ -190,7 +192,7 @@ class ChangeTicketForm(Form):
         description=_("You keep your place until the other one is yours."),
         validators=[DataRequired(_("Choose a ticket."))],
     )
-    purchase_reference = Trimmed(
+    purchase_reference = TrimmedField(
         _("Purchase reference"),
         description=_("Left empty, the one that was given stays."),
         validators=[LINE],
@@ -245,7 +247,7 @@ class ChangeTicketForm(Form):
 class ReinstateForm(Form):
     """What is needed to register somebody again whose registration ended."""
 
-    purchase_reference = Trimmed(
+    purchase_reference = TrimmedField(
         _("Purchase reference"),
         description=_("Stands on the invoice: an order number or whoever approved it."),
         validators=[LINE],
@@ -337,7 +339,9 @@ def parse_ids(texts: Sequence[str]) -> list[UUID]:
 class MessageForm(ChosenForm):
     """What staff write to delegates."""
 
-    subject = Trimmed(_("Subject"), validators=[InputRequired(_("Write what it is about.")), LINE])
+    subject = TrimmedField(
+        _("Subject"), validators=[InputRequired(_("Write what it is about.")), LINE]
+    )
     text = MarkedText(
         _("Message"),
         description=_(

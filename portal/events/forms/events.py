@@ -26,16 +26,16 @@ from portal.platform import cluster, language
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.choices import as_id
 from portal.web.forms.fields import (
-    Between,
+    InRange,
     MarkedText,
     MaxLength,
     NewKey,
     OneLanguage,
     Prose,
-    Trimmed,
+    TrimmedField,
     WholeField,
 )
-from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.form import BlankForm, Form, VersionedForm
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.times import ZonedField, ZonedForm, zone_choices
 from portal.web.forms.uploads import PictureField
@@ -58,7 +58,7 @@ class TimeAndPlaceForm(ZonedForm):
     )
     starts_at = ZonedField(_("Begins"), validators=[InputRequired(_("Choose when it begins."))])
     ends_at = ZonedField(_("Ends"), validators=[InputRequired(_("Choose when it ends."))])
-    place = Trimmed(
+    place = TrimmedField(
         _("Town"),
         description=_("Stands in lists: “Amsterdam”."),
         validators=[DataRequired(_("Write where it is.")), LINE],
@@ -125,13 +125,13 @@ class PictureFields(Form):
                       " on the event’s page and where the page is shared."),
     )  # fmt: skip
     unpictured = BooleanField(_("Take the present picture away"))
-    alternative_en = Trimmed(
+    alternative_en = TrimmedField(
         _("What the picture shows, in English"),
         description=_("Needed with a picture, unless it is decoration; one language is enough. Read"
                       " aloud to people who do not see it."),
         validators=[SHORT],
     )  # fmt: skip
-    alternative_nb = Trimmed(_("What the picture shows, in Norwegian"), validators=[SHORT])
+    alternative_nb = TrimmedField(_("What the picture shows, in Norwegian"), validators=[SHORT])
     decorative = BooleanField(_("The picture is only decoration and says nothing"))
     pictured = False
 
@@ -186,8 +186,8 @@ ON_THE_PAGE = (
 class EventForm(TimeAndPlaceForm, PictureFields):
     """What an event is, when and where, and on what terms people take part."""
 
-    title_en = Trimmed(_("Title in English"), validators=[TITLE, LINE])
-    title_nb = Trimmed(_("Title in Norwegian"), validators=[LINE])
+    title_en = TrimmedField(_("Title in English"), validators=[TITLE, LINE])
+    title_nb = TrimmedField(_("Title in Norwegian"), validators=[LINE])
     standfirst_en = Prose(
         _("In one sentence, in English"),
         description=_("Stands in lists and where the page is shared."),
@@ -196,7 +196,7 @@ class EventForm(TimeAndPlaceForm, PictureFields):
     standfirst_nb = Prose(_("In one sentence, in Norwegian"), validators=[SUMMARY])
     text_en = MarkedText(_("The whole text in English"), description=MARKS, validators=[TEXT])
     text_nb = MarkedText(_("The whole text in Norwegian"), description=MARKS, validators=[TEXT])
-    show = Trimmed(
+    show = TrimmedField(
         _("Trade show"),
         description=_("The fair that it belongs to, such as IBC or NAB, if it does."),
         validators=[LINE],
@@ -227,7 +227,7 @@ class EventForm(TimeAndPlaceForm, PictureFields):
         description=_("Left empty, there is no limit."),
         validators=[
             Optional(),
-            Between(1, 999),
+            InRange(1, 999),
         ],
     )
     tier_ids = SelectMultipleField(
@@ -241,7 +241,7 @@ class EventForm(TimeAndPlaceForm, PictureFields):
         _("Hours to answer an offered place"),
         validators=[
             InputRequired(_("Write how many hours an offer stays open.")),
-            Between(1, 720),
+            InRange(1, 720),
         ],
     )
     offers_end_at = ZonedField(
@@ -311,7 +311,7 @@ class NewEventForm(EventForm):
         description=_("Left empty, there is no limit."),
         validators=[
             Optional(),
-            Between(0, 100_000),
+            InRange(0, 100_000),
         ],
     )
     publish = BooleanField(
@@ -342,7 +342,7 @@ class NewEventForm(EventForm):
         )
 
 
-class EditEventForm(Edited, EventForm):
+class EditEventForm(VersionedForm, EventForm):
     """Edit an event. The dates and town of a public one change only by a move."""
 
     @classmethod
@@ -361,7 +361,7 @@ class EditEventForm(Edited, EventForm):
         return form
 
 
-class MoveForm(ReasonInBothLanguages, Edited, TimeAndPlaceForm):
+class MoveForm(ReasonInBothLanguages, VersionedForm, TimeAndPlaceForm):
     """To when and where an event is moved, and why."""
 
     reason = Prose(

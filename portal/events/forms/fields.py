@@ -8,7 +8,7 @@ from wtforms.fields import SelectChoice
 
 from portal.core.addresses import email_address
 from portal.core.wording import N_, Sentence
-from portal.events.presentation.tickets import price, room
+from portal.events.presentation.tickets import availability_text, price
 from portal.events.queries.registrations import Colleague
 from portal.events.queries.tickets import Availability
 from portal.models import TicketType
@@ -85,6 +85,10 @@ def ticket_choices(
     choices = []
     for ticket, places in tickets.items():
         if every or ticket.on_sale:
-            parts = language.localized_text(ticket, "name"), price(ticket), room(ticket, places)
+            parts = (
+                language.localized_text(ticket, "name"),
+                price(ticket),
+                availability_text(ticket, places),
+            )
             choices.append(SelectChoice(str(ticket.id), " · ".join(parts)))
     return choices if len(choices) == 1 else [SelectChoice("", _("Choose a ticket")), *choices]

@@ -14,7 +14,7 @@ from portal.events.service.registrations import Attendee
 from portal.models import Event
 from portal.platform import throttle, tokens
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import Trimmed
+from portal.web.forms.fields import TrimmedField
 from portal.web.forms.form import Form
 
 #: High enough for a full hall of people behind one IP address.
@@ -26,7 +26,7 @@ TO_ONE_FROM_NETWORK, TO_ONE = "3 per 1 hour", "10 per 1 hour"
 class GuestForm(Form):
     """A name and an address. Where there is one ticket, nothing is chosen."""
 
-    name = Trimmed(_("Name"), [DataRequired(_("Write your name.")), LINE])
+    name = TrimmedField(_("Name"), [DataRequired(_("Write your name.")), LINE])
     email = email_field(
         _("E-mail"),
         DataRequired(_("Write your e-mail address.")),

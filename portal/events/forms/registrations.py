@@ -41,7 +41,7 @@ from portal.models import Actor, Event, Standing, TicketType
 from portal.platform import language, throttle, tokens
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import MaxLength, Prose, Trimmed
+from portal.web.forms.fields import MaxLength, Prose, TrimmedField
 from portal.web.forms.form import Form
 from portal.web.forms.organisations import OrganisationField
 
@@ -66,7 +66,7 @@ class PeopleForm(Form):
     )
     rows = HiddenField()
     prices = PricesShown()
-    purchase_reference = Trimmed(
+    purchase_reference = TrimmedField(
         _("Purchase reference"),
         description=_("Stands on the invoice: an order number or whoever approved it."),
         validators=[LINE],
@@ -120,7 +120,7 @@ class PeopleForm(Form):
         form.reference_required = any(ticket.needs_purchase_reference for ticket in tickets)
         form.offer(people, ticket_choices(tickets, every=every))
         if not form.client_token.data:
-            form.client_token.data = tokens.fresh()
+            form.client_token.data = tokens.new_secret()
         return form
 
     def offer(self, people: Sequence[Colleague], tickets: list[SelectChoice]) -> None:
@@ -137,7 +137,7 @@ class PeopleForm(Form):
     def row_fields(cls, *, people: bool) -> dict[str, Field]:
         """Return what is asked about one person, who may be among people that we know."""
         fields = {
-            "name": Trimmed(_("Name"), [LINE], render_kw=OFF),
+            "name": TrimmedField(_("Name"), [LINE], render_kw=OFF),
             "email": email_field(_("E-mail"), Optional()),
             "ticket_id": SelectField(_("Ticket")),
         }
@@ -214,7 +214,9 @@ class PeopleForm(Form):
     def refuse(self, refusal: Mistake | Clash) -> None:
         """Find the row that a mistake is about: empty rows were left out when they were counted."""
         if isinstance(refusal, Mistake) and refusal.field == "client_token":
-            self.client_token.data = tokens.fresh()  # what is sent next is another registration
+            self.client_token.data = (
+                tokens.new_secret()
+            )  # what is sent next is another registration
             self.say_saved(language.translate_sentence(refusal.reason))
             return
         about = NUMBERED.fullmatch(refusal.field) if isinstance(refusal, Mistake) else None

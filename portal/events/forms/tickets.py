@@ -17,15 +17,15 @@ from portal.models import AidScheme, Event, Quota, TicketType, VatCode
 from portal.platform import language
 from portal.web.forms.choices import as_id
 from portal.web.forms.fields import (
-    Between,
+    InRange,
     MaxLength,
     NewKey,
     OneLanguage,
     Prose,
-    Trimmed,
+    TrimmedField,
     WholeField,
 )
-from portal.web.forms.form import Edited, Form
+from portal.web.forms.form import Form, VersionedForm
 from portal.web.forms.words import WordField, choices
 from portal.web.money import KronerField
 
@@ -36,17 +36,17 @@ NAME = OneLanguage(_("Write a name, in English or in Norwegian."))
 class QuotaForm(Form):
     """So many places."""
 
-    name_en = Trimmed(
+    name_en = TrimmedField(
         _("Name in English"), description=_("For example: Places on the stand."),
         validators=[NAME, LINE],
     )  # fmt: skip
-    name_nb = Trimmed(_("Name in Norwegian"), validators=[LINE])
+    name_nb = TrimmedField(_("Name in Norwegian"), validators=[LINE])
     size = WholeField(
         _("Places"),
         description=_("Left empty, there is no limit."),
         validators=[
             Optional(),
-            Between(0, 100_000),
+            InRange(0, 100_000),
         ],
     )
 
@@ -68,17 +68,17 @@ class NewQuotaForm(QuotaForm):
         return cls()
 
 
-class EditQuotaForm(Edited, QuotaForm):
+class EditQuotaForm(VersionedForm, QuotaForm):
     """Edit an existing quota."""
 
 
 class TicketForm(Form):
     """A kind of ticket: what it gives, what it costs, which places it takes."""
 
-    name_en = Trimmed(
+    name_en = TrimmedField(
         _("Name in English"), description=_("For example: Exhibitor."), validators=[NAME, LINE]
     )
-    name_nb = Trimmed(_("Name in Norwegian"), validators=[LINE])
+    name_nb = TrimmedField(_("Name in Norwegian"), validators=[LINE])
     about_en = Prose(
         _("What it gives, in English"),
         validators=[MaxLength(400)],
@@ -105,7 +105,7 @@ class TicketForm(Form):
         description=_("Left empty, there is no limit."),
         validators=[
             Optional(),
-            Between(1, 999),
+            InRange(1, 999),
         ],
     )
     quota_ids = SelectMultipleField(
@@ -185,7 +185,7 @@ class NewTicketForm(TicketForm):
         return form
 
 
-class EditTicketForm(Edited, TicketForm):
+class EditTicketForm(VersionedForm, TicketForm):
     """Edit an existing ticket."""
 
     @classmethod

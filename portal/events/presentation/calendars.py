@@ -22,7 +22,7 @@ CANCELLED = N_("Cancelled: %(event)s")
 PLACE_CANCELLED = N_("Cancelled: place at %(event)s")
 
 
-def over(event: Event) -> str:
+def ended_title(event: Event) -> str:
     """Return the title template of a place that was cancelled or given up."""
     return CANCELLED if event.state is EventState.CANCELLED else PLACE_CANCELLED
 
@@ -69,7 +69,7 @@ def delegate_entry(delegate: Delegate, *, base: str, with_name: bool) -> Calenda
         title = str(_("%(event)s: %(name)s", event=title, name=delegate.name))
     cancelled = delegate.state not in ACTIVE_STATES or event.state is EventState.CANCELLED
     if cancelled:
-        title = language.translate(over(event), event=title)
+        title = language.translate(ended_title(event), event=title)
     state, standfirst = _(delegate.state.label), language.localized_text(event, "standfirst")
     return CalendarEntry(
         uid=uid("delegate", delegate.id),
@@ -90,7 +90,7 @@ def former_entry(former: FormerDelegate, event: Event, *, base: str) -> Calendar
     text = str(_("A colleague has this place now."))
     return CalendarEntry(
         uid=uid("delegate", former.delegate_id),
-        title=language.translate(over(event), event=language.localized_text(event, "title")),
+        title=language.translate(ended_title(event), event=language.localized_text(event, "title")),
         text=in_paragraphs(text, url),
         url=url,
         sequence=event.sequence + former.sequence,

@@ -21,7 +21,7 @@ def price(ticket: TicketType | Delegate) -> str:
     return str(_("%(amount)s excluding VAT (%(vat)s)", amount=cost, vat=vat))
 
 
-def room(ticket: TicketType, places: Availability) -> str:
+def availability_text(ticket: TicketType, places: Availability) -> str:
     """Write whether there is room: so many places, or the waiting list and how many wait."""
     if not ticket.on_sale:
         return str(_("Not on offer at the moment"))

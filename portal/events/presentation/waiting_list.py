@@ -68,7 +68,7 @@ def describe_state(delegate: Delegate, *, ahead: int, now: datetime) -> str:
 
 def offers(event: Event, *, now: datetime) -> str:
     """Say until when free places are offered, or that it is done by hand."""
-    if not rules.promotes(event, now=now):
+    if not rules.promotes_automatically(event, now=now):
         return str(_("The event team offers free places by hand."))
     until = InZone(rules.offers_end(event), event.zone)
     text = N_("Free places are offered in this order until %(when)s.")

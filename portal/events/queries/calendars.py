@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import or_, select
 from sqlalchemy.orm import contains_eager, joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.events.queries.events import select_events
 from portal.extensions import db
 from portal.models import (
@@ -45,7 +45,7 @@ def public_events(*, now: datetime) -> Sequence[Event]:
 def entry(id: UUID, *, actor: Actor) -> Delegate:
     """Return one delegate's entry. Raises Missing otherwise."""
     query = Delegate.visible_to(actor).where(Delegate.id == id)
-    return present(db.session.scalar(query.options(joinedload(Delegate.event))))
+    return require_found(db.session.scalar(query.options(joinedload(Delegate.event))))
 
 
 def places_of(person_id: UUID, *, now: datetime) -> Sequence[Delegate]:
@@ -99,7 +99,7 @@ def feed_holder(token: str, *, actor: Actor | None) -> Person:
             Person.verified_at.is_not(None),
         )
     )
-    return present(db.session.scalar(query))
+    return require_found(db.session.scalar(query))
 
 
 def find_feed(*, actor: Actor) -> CalendarFeed | None:
@@ -109,4 +109,4 @@ def find_feed(*, actor: Actor) -> CalendarFeed | None:
 
 def own_feed(*, actor: Actor) -> CalendarFeed:
     """Return somebody's own feed. Raises Missing for who has none."""
-    return present(find_feed(actor=actor))
+    return require_found(find_feed(actor=actor))

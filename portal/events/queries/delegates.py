@@ -9,7 +9,7 @@ from uuid import UUID
 from sqlalchemy import Select, and_, exists, func, select, tuple_
 from sqlalchemy.orm import aliased, joinedload
 
-from portal.core.errors import Missing, Refused, present
+from portal.core.errors import Missing, Refused, require_found
 from portal.core.wording import N_, Sentence
 from portal.events.queries.eligibility import COUNTS_FOR
 from portal.events.rules import link_purpose, purpose_of
@@ -173,7 +173,7 @@ def delegate(id: UUID, *, actor: Actor) -> Delegate:
         joinedload(Delegate.registration).joinedload(Registration.registered_by),
         joinedload(Delegate.organisation),
     )
-    return present(db.session.scalar(query.options(*whole)))
+    return require_found(db.session.scalar(query.options(*whole)))
 
 
 def offered_delegate(token: str, *, actor: Actor | None) -> Delegate:
@@ -183,7 +183,7 @@ def offered_delegate(token: str, *, actor: Actor | None) -> Delegate:
         raise Missing
     whole = joinedload(Delegate.event).joinedload(Event.contact), joinedload(Delegate.ticket)
     query = select(Delegate).where(Delegate.id == UUID(key)).options(*whole)
-    delegate = present(db.session.scalar(query))
+    delegate = require_found(db.session.scalar(query))
     if not tokens.is_signed(token, purpose=purpose_of(delegate)) or is_blocked(delegate):
         raise Missing
     if is_given_up(delegate):
@@ -251,7 +251,7 @@ def registration_by_link(token: str, *, actor: Actor | None) -> Delegate | Uncon
     if not HEX.fullmatch(key):
         raise Missing
     delegate = db.session.get(Delegate, UUID(key))
-    row = delegate or present(db.session.get(UnconfirmedRegistration, UUID(key)))
+    row = delegate or require_found(db.session.get(UnconfirmedRegistration, UUID(key)))
     if not tokens.is_signed(token, purpose=link_purpose(row.email)):
         if delegate and delegate.replaced_name:
             raise Refused(GIVEN_AWAY)

@@ -78,7 +78,7 @@ def events_to_decide(*, now: datetime) -> Sequence[ResultRow]:
             number_in(DelegateState.REQUESTED).label("requested"),
             number_in(DelegateState.WAITLISTED).label("waiting"),
             number_in(DelegateState.OFFERED).label("offered"), next_end.label("next_end"),
-            outsiders(now=now).label("outsiders"),
+            former_member_names(now=now).label("outsiders"),
         )
         .where(Event.state == EventState.PUBLISHED, Event.ends_at > now, may_need_staff(now=now))
         .order_by(Event.ends_at, Event.id)
@@ -97,7 +97,7 @@ def may_need_staff(*, now: datetime) -> ColumnElement[bool]:
     )
 
 
-def outsiders(*, now: datetime) -> ScalarSelect[str]:
+def former_member_names(*, now: datetime) -> ScalarSelect[str]:
     """Select the names of registered companies whose membership no longer covers the event.
 
     Whom staff registered though the company never was such a member is meant to come.

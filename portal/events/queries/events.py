@@ -8,7 +8,7 @@ from sqlalchemy import ColumnElement, Row, Select, and_, select
 from sqlalchemy.orm import defer, joinedload, selectinload
 
 from portal.core import clock
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.events import rules
 from portal.extensions import db
 from portal.models import (
@@ -87,7 +87,7 @@ def sees_picture(id: UUID, *, actor: Actor | None) -> bool:
 def event(slug: str, *, actor: Actor | None) -> Event:
     """Return an event by its address, with its contact. Raises Missing otherwise."""
     query = Event.visible_to(actor).where(Event.slug == slug).options(joinedload(Event.contact))
-    return present(db.session.scalar(query))
+    return require_found(db.session.scalar(query))
 
 
 def find_event(id: UUID, *, actor: Actor) -> Event | None:
@@ -103,7 +103,7 @@ def public_event(slug: str, *, actor: Actor | None) -> Event:
     query = Event.visible_to(actor).where(Event.slug == slug)
     contact = joinedload(Event.contact.and_(is_of_team(now=clock.now())))
     whole = contact, joinedload(Event.picture_file), selectinload(Event.tiers)
-    return present(db.session.scalar(query.options(*whole)))
+    return require_found(db.session.scalar(query.options(*whole)))
 
 
 def whole_event(slug: str, *, actor: Actor) -> Event:
@@ -116,7 +116,7 @@ def whole_event(slug: str, *, actor: Actor) -> Event:
         selectinload(Event.tickets).joinedload(TicketType.aid_scheme),
         selectinload(Event.tiers),
     )
-    return present(db.session.scalar(query.options(*whole)))
+    return require_found(db.session.scalar(query.options(*whole)))
 
 
 def managed_page(state: EventState, mark: str | None, *, actor: Actor) -> PageOfRows:

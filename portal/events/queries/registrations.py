@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import Row, exists, func, select
 from sqlalchemy.orm import contains_eager, joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.events.queries.waiting_list import people_ahead
 from portal.extensions import db
 from portal.models import (
@@ -45,7 +45,7 @@ def registration(id: UUID, *, actor: Actor) -> Registration:
     """Return what was registered in one go. Raises Missing otherwise."""
     query = Registration.visible_to(actor).where(Registration.id == id)
     whole = joinedload(Registration.event), joinedload(Registration.organisation)
-    return present(db.session.scalar(query.options(*whole)))
+    return require_found(db.session.scalar(query.options(*whole)))
 
 
 def people(registration: Registration) -> Sequence[Row[Delegate, int]]:

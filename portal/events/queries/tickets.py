@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import ScalarSelect, select
 from sqlalchemy.orm import joinedload, selectinload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.events.queries.waiting_list import MOST_COUNTED
 from portal.events.rules import for_anybody
 from portal.extensions import db
@@ -44,14 +44,14 @@ class Availability:
 def quota(id: UUID, *, actor: Actor) -> Quota:
     """Return a quota with its event. Raises Missing otherwise."""
     query = Quota.visible_to(actor).where(Quota.id == id).options(joinedload(Quota.event))
-    return present(db.session.scalar(query))
+    return require_found(db.session.scalar(query))
 
 
 def ticket(id: UUID, *, actor: Actor) -> TicketType:
     """Return a kind of ticket with its quotas and its event. Raises Missing otherwise."""
     query = TicketType.visible_to(actor).where(TicketType.id == id)
     whole = joinedload(TicketType.event), selectinload(TicketType.quotas)
-    return present(db.session.scalar(query.options(*whole)))
+    return require_found(db.session.scalar(query.options(*whole)))
 
 
 def quotas_of(event_id: UUID) -> Sequence[Quota]:

@@ -17,7 +17,7 @@ def make_feed(*, actor: Actor, now: datetime) -> str:
     """
     if not actor.verified:
         raise NotAllowed
-    token = tokens.fresh()
+    token = tokens.new_secret()
     feed = queries.find_feed(actor=actor)
     if feed is None:
         feed = CalendarFeed(person_id=actor.id)

@@ -6,7 +6,7 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import selectinload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.core.workflow import Step
 from portal.extensions import db
 from portal.models import HOLDING_STATES, Event, Quota, TicketType
@@ -28,7 +28,7 @@ def lock_event(event_id: UUID) -> Event:
         .with_for_update(key_share=True)
         .execution_options(populate_existing=True)
     )
-    return present(db.session.scalar(locked))
+    return require_found(db.session.scalar(locked))
 
 
 def has_room(quotas: Iterable[Quota]) -> bool:

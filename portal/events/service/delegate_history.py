@@ -10,7 +10,7 @@ from portal.events.workflow import DELEGATE
 from portal.extensions import db
 from portal.models import PORTAL, Actor, Delegate, DelegateHistory
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 
 #: What staff decide themselves, and do on nobody's behalf.
 OF_THE_CLUSTER = (
@@ -101,7 +101,7 @@ def record_action(
     """Write what was done in the audit trail, also that of the delegate's organisation."""
     organisation_id = delegate.organisation_id
     own = actor is PORTAL or action in OF_THE_CLUSTER or actor.belongs_to(organisation_id)
-    about = About(
+    about = AuditContext(
         organisation_id=organisation_id,
         on_behalf_of_id=None if own else organisation_id,
         step=step,

@@ -253,7 +253,7 @@ def substitute(
     place_aid.lock_companies((Delegate.id == delegate.id) | place_aid.waits_at(delegate.event_id))
     owners = owners_of([email], lock=True)  # company, person, event: as an erasure locks them
     lock_event_of(delegate)
-    require_right(delegate, policy.binds, actor=actor, now=now)
+    require_right(delegate, policy.binds_delegate, actor=actor, now=now)
     if delegate.state is not DelegateState.CONFIRMED:
         raise Refused(ONLY_CONFIRMED)
     registrations.check_name(new.name, field="name")
@@ -305,7 +305,7 @@ def correct(
 ) -> None:
     """Mend a name, a number, a title or the purchase reference of the holder who was `seen`."""
     lock_event_of(delegate)
-    require_right(delegate, policy.speaks_for, actor=actor, now=now)
+    require_right(delegate, policy.speaks_for_delegate, actor=actor, now=now)
     require_holder(delegate, seen)
     registrations.check_name(name, field="name")
     if delegate.state not in ACTIVE_STATES:
@@ -315,7 +315,7 @@ def correct(
     if seen_details not in {"", short_hash(saved)} and not saved.items() <= typed.items():
         raise Clash(saved, version=delegate.version)
     if purchase_reference is not None:
-        require_right(delegate, policy.binds, actor=actor, now=now)
+        require_right(delegate, policy.binds_delegate, actor=actor, now=now)
         correct_reference(delegate.registration, purchase_reference)
     delegate.name, delegate.phone, delegate.title = " ".join(name.split()), phone, title
     delegate.updated_at = now
@@ -362,7 +362,7 @@ def change_ticket(
     """Give somebody another ticket: its places are taken before the old ones are released."""
     event = lock_event_of(delegate)
     waiting = fill_places(event, now=now)
-    require_right(delegate, policy.binds, actor=actor, now=now)
+    require_right(delegate, policy.binds_delegate, actor=actor, now=now)
     require_holder(delegate, seen)
     ticket = new_ticket(event, delegate, ticket_id, actor=actor, now=now)
     save_reference(delegate, ticket, purchase_reference)

@@ -13,7 +13,7 @@ from portal.events.service.events import address_for, notify_contact, require_st
 from portal.extensions import db
 from portal.models import Actor, Event, Quota, TicketType
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 
 #: 52 weeks, so that a fair begins on the same weekday.
 LATER = timedelta(weeks=52)
@@ -52,7 +52,7 @@ def duplicate_event(event: Event, *, key: UUID | None = None, actor: Actor, now:
         db.session.add(another)
         another.event = copy
         another.quotas = [quotas[quota.id] for quota in ticket.quotas]
-    about = About(details={"after": str(event.id)})
+    about = AuditContext(details={"after": str(event.id)})
     audit.record(EventAction.DUPLICATED, copy, actor=actor, now=now, about=about)
     if contact_of(event, now=now):
         notify_contact(copy, actor=actor)

@@ -36,7 +36,7 @@ from portal.models import (
     initiative_event,
 )
 from portal.platform import audit, files, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.files import Upload
 from portal.platform.language import day_of
 from portal.platform.versions import require_version
@@ -218,14 +218,14 @@ def saved_answers(event: Event, columns: Iterable[str]) -> dict[str, object]:
 
 def publication_obstacles(event: Event, *, now: datetime) -> Sequence[Sentence]:
     """Return everything that keeps an event from being published, in the order to mend it."""
-    return rules.lacks(event, now=now)
+    return rules.publishing_obstacles(event, now=now)
 
 
 def publish_event(event: Event, *, actor: Actor, now: datetime) -> None:
     """Make an event public."""
     step = EVENT.make("publish", event, actor=actor, now=now)
     event.published_at = event.updated_at = now
-    audit.record(EventAction.PUBLISHED, event, actor=actor, now=now, about=About(step=step))
+    audit.record(EventAction.PUBLISHED, event, actor=actor, now=now, about=AuditContext(step=step))
 
 
 def publish_at_once(event: Event, *, actor: Actor, now: datetime) -> None:
@@ -244,7 +244,7 @@ def unpublish_event(event: Event, *, actor: Actor, now: datetime) -> None:
     event.published_at, event.updated_at = None, now
     event.previous_starts_at, event.previous_zone = None, ""
     event.sequence += 1  # calendars have it, and the draft may get other dates
-    about = About(step=step)
+    about = AuditContext(step=step)
     audit.record(EventAction.UNPUBLISHED, event, actor=actor, now=now, about=about)
 
 
@@ -290,7 +290,7 @@ def move_event(
     event.sequence += 1
     event.updated_at = now
     remind_anew(event)
-    about = About(note=reason, details={"starts_at": to.starts_at.isoformat()})
+    about = AuditContext(note=reason, details={"starts_at": to.starts_at.isoformat()})
     audit.record(EventAction.MOVED, event, actor=actor, now=now, about=about)
     notifications.notify_everybody(event, "moved")
     shorten_offers(event, now=now)
@@ -362,7 +362,7 @@ def cancel_event(
     event.save_reason(by_language)
     event.sequence += 1
     number = cancel_all(event, reason=reason, by_language=by_language, actor=actor, now=now)
-    about = About(step=step, note=reason, details={"people": number})
+    about = AuditContext(step=step, note=reason, details={"people": number})
     audit.record(EventAction.CANCELLED, event, actor=actor, now=now, about=about)
     notifications.notify_everybody(event, "cancelled")
 
@@ -401,7 +401,7 @@ def put_picture(event: Event, picture: Picture | None, *, actor: Actor) -> None:
         db.session.flush()
         files.discard(former)
     if picture.upload:
-        stored = files.keep(
+        stored = files.store_upload(
             picture.upload, owner_type=PICTURE_OWNER, owner_id=event.id, actor=actor
         )
         event.picture_id = stored.id

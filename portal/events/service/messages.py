@@ -16,7 +16,7 @@ from portal.events.service.events import require_staff
 from portal.extensions import db
 from portal.models import Actor, Delegate, Event, Person, Registration
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.locks import lock
 from portal.platform.reminders import claim_first_sending
@@ -66,7 +66,7 @@ def message_delegates(
     number = len(unreached)
     if not number:  # a second click
         return sum(map(is_written_to, delegates))
-    about = About(note=subject, internal=True, details={"people": number})
+    about = AuditContext(note=subject, internal=True, details={"people": number})
     audit.record(EventAction.WRITTEN_TO, event, actor=actor, now=now, about=about)
     queue_letters(event, unreached, among=delegates, subject=subject, text=text, actor=actor)
     return number

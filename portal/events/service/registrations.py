@@ -40,7 +40,7 @@ from portal.models import (
     TicketType,
 )
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.organisations import require_unmerged
 
 #: As many people as one form takes.
@@ -217,7 +217,7 @@ def save_registration(
     for delegate in registration.delegates:
         add_history_row(delegate, "register", before=None, actor=actor, now=now)
     organisation_id = registration.organisation_id
-    about = About(
+    about = AuditContext(
         organisation_id=organisation_id,
         on_behalf_of_id=None if actor.belongs_to(organisation_id) else organisation_id,
         details={"people": len(registration.delegates)},
@@ -278,7 +278,7 @@ def require_organisation(
             raise Refused(NOT_FOR_ALL)
         return None
     organisation = db.session.get(Organisation, organisation_id)
-    if organisation is None or not policy.registers_from(actor, organisation.id):
+    if organisation is None or not policy.registers_own_people(actor, organisation.id):
         raise Mistake("organisation_id", NO_ORGANISATION)
     return organisation
 

@@ -39,7 +39,7 @@ def remind_of_offer(delegate: Delegate, *, now: datetime) -> bool:
         return False
     if was_reminded(delegate.id, due.OFFER_RULE):
         return False
-    if not rules.reminds(offered_at(delegate), until, now=now):
+    if not rules.should_remind(offered_at(delegate), until, now=now):
         return False
     db.session.add(Reminder(subject_id=delegate.id, rule=due.OFFER_RULE, sent_at=now))
     audit.record(DelegateAction.OFFER_REMINDED, delegate, actor=PORTAL, now=now)

@@ -32,7 +32,7 @@ from portal.models import (
     ticket_quota,
 )
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.locks import lock
 from portal.platform.versions import bump_version, require_version
 
@@ -133,7 +133,7 @@ def resize_quota(quota: Quota, size: int | None, *, actor: Actor, now: datetime)
     quota.size = size
     quota.version += 1
     audit.record(
-        EventAction.QUOTA_RESIZED, event, actor=actor, now=now, about=About(details=values)
+        EventAction.QUOTA_RESIZED, event, actor=actor, now=now, about=AuditContext(details=values)
     )
     fill_places(event, now=now)
 
@@ -333,4 +333,4 @@ def record_change(
     """Write down what was done with a part of an event."""
     event.updated_at = now
     values = audit.in_both("part", Bilingual.of(part, "name"))
-    audit.record(action, event, actor=actor, now=now, about=About(details=values))
+    audit.record(action, event, actor=actor, now=now, about=AuditContext(details=values))

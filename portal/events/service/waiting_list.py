@@ -45,7 +45,7 @@ def fill_places(event: Event, *, now: datetime) -> list[Delegate]:
     for delegate in overdue_offers(event, now=now):
         end_offer(delegate, now=now)
     waiting = longest_waiting(event)
-    while rules.promotes(event, now=now) and (following := next_to_serve(waiting)):
+    while rules.promotes_automatically(event, now=now) and (following := next_to_serve(waiting)):
         make_offer(following, actor=PORTAL, now=now)
         waiting = longest_waiting(event)
     return waiting

@@ -69,9 +69,9 @@ def delegate(delegate: Delegate) -> ResponseReturnValue:
         moves={move.name for move in DELEGATE.open_to(delegate, actor=actor)},
         active=delegate.state in ACTIVE_STATES,
         has_left=queries.holder_has_left(delegate, now=now),
-        may_bind=policy.binds(actor, delegate),
-        may_correct=policy.speaks_for(actor, delegate),
-        may_run=policy.looks_after(actor, delegate),
+        may_bind=policy.binds_delegate(actor, delegate),
+        may_correct=policy.speaks_for_delegate(actor, delegate),
+        may_run=policy.manages_delegate(actor, delegate),
         history=history(delegate, internal=actor.is_staff_of_any),
     )
 
@@ -118,7 +118,7 @@ def redirect_after_letter(delegate_id: UUID, text: str) -> ResponseReturnValue:
 
 
 @bp.post("/delegates/<uuid:id>/accept")
-@allows(policy.speaks_for, on=queries.delegate)
+@allows(policy.speaks_for_delegate, on=queries.delegate)
 def accept(delegate: Delegate) -> ResponseReturnValue:
     """Take the place that is offered."""
     service.accept(delegate, actor=current_actor(), now=request_time())
@@ -126,7 +126,7 @@ def accept(delegate: Delegate) -> ResponseReturnValue:
 
 
 @bp.post("/delegates/<uuid:id>/decline")
-@allows(policy.speaks_for, on=queries.delegate)
+@allows(policy.speaks_for_delegate, on=queries.delegate)
 def decline(delegate: Delegate) -> ResponseReturnValue:
     """Turn the place down that is offered."""
     service.decline(delegate, actor=current_actor(), now=request_time())
@@ -134,7 +134,7 @@ def decline(delegate: Delegate) -> ResponseReturnValue:
 
 
 @bp.post("/delegates/<uuid:id>/withdraw")
-@allows(policy.speaks_for, on=queries.delegate)
+@allows(policy.speaks_for_delegate, on=queries.delegate)
 def withdraw(delegate: Delegate) -> ResponseReturnValue:
     """Withdraw a registration; a place that it held goes to the next at once."""
     seen = request.form.get("seen", "")
@@ -145,7 +145,7 @@ def withdraw(delegate: Delegate) -> ResponseReturnValue:
 
 
 @bp.route("/delegates/<uuid:id>/substitute", methods=["GET", "POST"])
-@allows(policy.binds, on=queries.delegate, form=SubstituteForm)
+@allows(policy.binds_delegate, on=queries.delegate, form=SubstituteForm)
 def substitute(delegate: Delegate, form: SubstituteForm) -> ResponseReturnValue:
     """Give the place to a colleague."""
     if form.accepted:
@@ -163,7 +163,7 @@ def substitute(delegate: Delegate, form: SubstituteForm) -> ResponseReturnValue:
 
 
 @bp.route("/delegates/<uuid:id>/ticket", methods=["GET", "POST"])
-@allows(policy.binds, on=queries.delegate, form=ChangeTicketForm)
+@allows(policy.binds_delegate, on=queries.delegate, form=ChangeTicketForm)
 def change_ticket(delegate: Delegate, form: ChangeTicketForm) -> ResponseReturnValue:
     """Change to another ticket; the place is kept until the other is held."""
     if form.accepted:
@@ -179,7 +179,7 @@ def change_ticket(delegate: Delegate, form: ChangeTicketForm) -> ResponseReturnV
 
 
 @bp.route("/delegates/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.speaks_for, on=queries.delegate, form=DetailsForm)
+@allows(policy.speaks_for_delegate, on=queries.delegate, form=DetailsForm)
 def correct(delegate: Delegate, form: DetailsForm) -> ResponseReturnValue:
     """Mend the spelling of a name, a title or a number."""
     if form.accepted:
@@ -203,7 +203,7 @@ def about(form: Form, delegate: Delegate, page: str, *, fits: bool) -> ResponseR
 
 
 @bp.post("/delegates/<uuid:id>/approve")
-@allows(policy.looks_after, on=queries.delegate)
+@allows(policy.manages_delegate, on=queries.delegate)
 def approve(delegate: Delegate) -> ResponseReturnValue:
     """Let somebody come, into a place or onto the waiting list."""
     seen = request.form.get("seen")
@@ -216,7 +216,7 @@ def approve(delegate: Delegate) -> ResponseReturnValue:
 
 
 @bp.route("/delegates/<uuid:id>/reject", methods=["GET", "POST"])
-@allows(policy.looks_after, on=queries.delegate, form=RejectForm)
+@allows(policy.manages_delegate, on=queries.delegate, form=RejectForm)
 def reject(delegate: Delegate, form: RejectForm) -> ResponseReturnValue:
     """Do not let somebody come, and say why."""
     if form.accepted:
@@ -236,7 +236,7 @@ def reject(delegate: Delegate, form: RejectForm) -> ResponseReturnValue:
 
 
 @bp.post("/delegates/<uuid:id>/offer")
-@allows(policy.looks_after, on=queries.delegate)
+@allows(policy.manages_delegate, on=queries.delegate)
 def offer(delegate: Delegate) -> ResponseReturnValue:
     """Offer a free place to whoever is next."""
     waiting_list.offer_place(delegate, actor=current_actor(), now=request_time())
@@ -245,7 +245,7 @@ def offer(delegate: Delegate) -> ResponseReturnValue:
 
 
 @bp.route("/delegates/<uuid:id>/cancel", methods=["GET", "POST"])
-@allows(policy.looks_after, on=queries.delegate, form=CancelForm)
+@allows(policy.manages_delegate, on=queries.delegate, form=CancelForm)
 def cancel(delegate: Delegate, form: CancelForm) -> ResponseReturnValue:
     """Cancel somebody’s registration, and say why."""
     if form.accepted:
@@ -265,7 +265,7 @@ def cancel(delegate: Delegate, form: CancelForm) -> ResponseReturnValue:
 
 
 @bp.route("/delegates/<uuid:id>/reinstate", methods=["GET", "POST"])
-@allows(policy.looks_after, on=queries.delegate, form=ReinstateForm)
+@allows(policy.manages_delegate, on=queries.delegate, form=ReinstateForm)
 def reinstate(delegate: Delegate, form: ReinstateForm) -> ResponseReturnValue:
     """Register somebody again whose registration ended: in the order of today."""
     if not form.accepted:
@@ -295,12 +295,12 @@ def answer_offer(delegate: Delegate, form: Form) -> ResponseReturnValue:
         delegate=delegate,
         event=delegate.event,
         contact=events.contact_of(delegate.event, now=request_time()),
-        open_still=rules.unacceptable(delegate, now=request_time()) is None,
+        open_still=rules.why_unacceptable(delegate, now=request_time()) is None,
     )
 
 
 @bp.get("/<slug>/delegates")
-@allows(policy.runs, on=events.event)
+@allows(policy.manages_event, on=events.event)
 def delegates(event: Event) -> ResponseReturnValue:
     """List the delegates of an event, as somebody filters and sorts them, below the numbers."""
     actor, now, filters = current_actor(), request_time(), DelegateFilter.of(request.args)
@@ -339,7 +339,11 @@ def ends(
 
 
 @bp.get("/<slug>/delegates/<any(csv, xlsx):kind>")
-@allows(policy.runs, on=lambda slug, kind, *, actor: events.event(slug, actor=actor), fresh=True)
+@allows(
+    policy.manages_event,
+    on=lambda slug, kind, *, actor: events.event(slug, actor=actor),
+    fresh=True,
+)
 def export_delegates(event: Event) -> ResponseReturnValue:
     """Give the listed delegates as a file."""
     filters = DelegateFilter.of(request.args)
@@ -374,7 +378,7 @@ def file_rows(event: Event, rows: Sequence[ResultRow]) -> Iterator[Sequence[obje
 
 
 @bp.post("/<slug>/delegates/ticked")
-@allows(policy.runs, on=events.event, form=ChosenForm)
+@allows(policy.manages_event, on=events.event, form=ChosenForm)
 def deal_with_ticked(event: Event, form: ChosenForm) -> ResponseReturnValue:
     """Approve the ticked delegates in the order they asked, or go on to write to them."""
     writing = request.form.get("deed") == "write"
@@ -408,7 +412,7 @@ def approval_text(approved: Sequence[Delegate]) -> str:
 
 
 @bp.route("/<slug>/delegates/message", methods=["GET", "POST"])
-@allows(policy.runs, on=events.event, form=MessageForm)
+@allows(policy.manages_event, on=events.event, form=MessageForm)
 def message_delegates(event: Event, form: MessageForm) -> ResponseReturnValue:
     """Write to delegates, to each an e-mail of their own."""
     if not form.accepted:

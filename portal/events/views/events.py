@@ -135,7 +135,7 @@ def to_event(event: Event) -> ResponseReturnValue:
 
 
 @bp.get("/<slug>/manage")
-@allows(policy.runs, on=queries.whole_event)
+@allows(policy.manages_event, on=queries.whole_event)
 def manage_event(event: Event) -> ResponseReturnValue:
     """Show staff one event: its terms, quotas and tickets, and what happened to it."""
     actor, now = current_actor(), request_time()
@@ -159,7 +159,7 @@ def manage_event(event: Event) -> ResponseReturnValue:
 
 
 @bp.route("/<slug>/edit", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.whole_event, form=EditEventForm)
+@allows(policy.manages_event, on=queries.whole_event, form=EditEventForm)
 def edit_event(event: Event, form: EditEventForm) -> ResponseReturnValue:
     """Change what an event says of itself and its terms."""
     if not form.accepted:
@@ -174,7 +174,7 @@ def edit_event(event: Event, form: EditEventForm) -> ResponseReturnValue:
 
 
 @bp.post("/<slug>/publish")
-@allows(policy.runs, on=queries.whole_event)
+@allows(policy.manages_event, on=queries.whole_event)
 def publish_event(event: Event) -> ResponseReturnValue:
     """Make an event public."""
     service.publish_event(event, actor=current_actor(), now=request_time())
@@ -183,7 +183,7 @@ def publish_event(event: Event) -> ResponseReturnValue:
 
 
 @bp.post("/<slug>/unpublish")
-@allows(policy.runs, on=queries.whole_event)
+@allows(policy.manages_event, on=queries.whole_event)
 def unpublish_event(event: Event) -> ResponseReturnValue:
     """Make a draft again of what was published too early."""
     service.unpublish_event(event, actor=current_actor(), now=request_time())
@@ -192,7 +192,7 @@ def unpublish_event(event: Event) -> ResponseReturnValue:
 
 
 @bp.route("/<slug>/move", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.whole_event, form=MoveForm)
+@allows(policy.manages_event, on=queries.whole_event, form=MoveForm)
 def move_event(event: Event, form: MoveForm) -> ResponseReturnValue:
     """Move an event to other dates or another place, and tell everybody why."""
     if form.accepted:
@@ -207,12 +207,12 @@ def move_event(event: Event, form: MoveForm) -> ResponseReturnValue:
         flash(_("The event is moved, and everybody who is registered is told."), "good")
         warn_of_unreached(due.names_not_reached(due.is_concerned(event, "moved")))
         return to_event(event)
-    may = event.state is EventState.PUBLISHED and not rules.over(event, now=request_time())
+    may = event.state is EventState.PUBLISHED and not rules.why_over(event, now=request_time())
     return form.page("events/manage/move.html", event=event, may=may)
 
 
 @bp.route("/<slug>/cancel", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.whole_event, form=CancelForm)
+@allows(policy.manages_event, on=queries.whole_event, form=CancelForm)
 def cancel_event(event: Event, form: CancelForm) -> ResponseReturnValue:
     """Cancel an event, and tell everybody why."""
     if form.accepted:
@@ -227,12 +227,12 @@ def cancel_event(event: Event, form: CancelForm) -> ResponseReturnValue:
         warn_of_unreached(due.names_not_reached(due.is_concerned(event, "cancelled")))
         return to_event(event)
     may = EVENT.offers("cancel", event, actor=current_actor())
-    closed = rules.over(event, now=request_time())
+    closed = rules.why_over(event, now=request_time())
     return form.page("events/manage/cancel.html", event=event, may=may, closed=closed)
 
 
 @bp.post("/<slug>/duplicate")
-@allows(policy.runs, on=queries.whole_event, form=DuplicateForm)
+@allows(policy.manages_event, on=queries.whole_event, form=DuplicateForm)
 def duplicate_event(event: Event, form: DuplicateForm) -> ResponseReturnValue:
     """Draft the same event a year later, with its tickets and without its people."""
     key, actor = form.key.data, current_actor()
@@ -244,7 +244,7 @@ def duplicate_event(event: Event, form: DuplicateForm) -> ResponseReturnValue:
 
 
 @bp.post("/<slug>/discard")
-@allows(policy.runs, on=queries.whole_event)
+@allows(policy.manages_event, on=queries.whole_event)
 def discard_event(event: Event) -> ResponseReturnValue:
     """Throw a draft away."""
     service.discard_event(event, actor=current_actor(), now=request_time())

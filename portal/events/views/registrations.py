@@ -46,7 +46,7 @@ def register(event: Event, form: RegisterForm) -> ResponseReturnValue:
 
 
 @bp.route("/<slug>/register-for", methods=["GET", "POST"])
-@allows(policy.registers_for, on=events.event, form=RegisterForForm, once=True)
+@allows(policy.registers_on_behalf, on=events.event, form=RegisterForForm, once=True)
 def register_for(event: Event, form: RegisterForForm) -> ResponseReturnValue:
     """Register people of an organisation that is on the phone: within every limit, in turn."""
     if form.accepted:

@@ -25,7 +25,7 @@ def redirect_to_tickets(event: Event) -> ResponseReturnValue:
 
 
 @bp.route("/<slug>/quotas/new", methods=["GET", "POST"])
-@allows(policy.runs, on=events.event, form=NewQuotaForm)
+@allows(policy.manages_event, on=events.event, form=NewQuotaForm)
 def add_quota(event: Event, form: NewQuotaForm) -> ResponseReturnValue:
     """Add a quota."""
     if not form.accepted:
@@ -63,7 +63,7 @@ def remove_quota(quota: Quota) -> ResponseReturnValue:
 
 
 @bp.route("/<slug>/tickets/new", methods=["GET", "POST"])
-@allows(policy.runs, on=events.event, form=NewTicketForm)
+@allows(policy.manages_event, on=events.event, form=NewTicketForm)
 def add_ticket(event: Event, form: NewTicketForm) -> ResponseReturnValue:
     """Add a kind of ticket."""
     if not form.accepted:

@@ -12,7 +12,7 @@ __all__ = ["init_app", "jobs"]
 
 def init_app(app: Flask) -> None:
     """Register what assessments add to the portal."""
-    audit.learn(AssessmentAction)
+    audit.register_actions(AssessmentAction)
     panels.init_app()
     personal_data.init_app()
     app.register_blueprint(bp)

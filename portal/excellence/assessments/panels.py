@@ -23,14 +23,14 @@ from portal.models import (
 )
 from portal.platform.auth.who import request_time
 from portal.web import authentication, files, panels
-from portal.web.panels import AdminEntry, Line, Panel
+from portal.web.panels import AdminEntry, DeskItem, Panel
 
 ENTRY = AdminEntry(
     label=N_("Assessments for the label"),
     about=N_("Get ready with every question in turn, hand over the evidence, enter the result."),
     endpoint="assessments.index",
     rank=8,
-    may=policy.office,
+    may=policy.membership_staff,
 )
 #: What an expert's account opens, the first page first. Years later, a member may invite them.
 FOR_EXPERTS = [
@@ -128,14 +128,14 @@ def may_see_certificate(id: UUID, *, actor: Actor | None) -> bool:
     return certificates.may_see(id, actor=actor, today=rules.own_day(request_time()))
 
 
-def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
+def task_lines(*, actor: Actor, now: datetime) -> Iterable[DeskItem]:
     """Return the tasks of staff, and what the office owes an assessment: one statement."""
     if not actor.is_staff_of_any:
         return []
     return [line_of(row) for row in waiting_for(actor, now=now)]
 
 
-def line_of(row: ResultRow) -> Line:
+def line_of(row: ResultRow) -> DeskItem:
     """Say what waits, and by when."""
     title, why, endpoint = LINES[row.kind]
     values = {"title": row.title, "day": row.day, "at": row.at and rules.own_day(row.at)}
@@ -145,7 +145,7 @@ def line_of(row: ResultRow) -> Line:
         due = rules.midnight(rules.last_day_to_freeze(row.at) + timedelta(days=1))
     elif row.kind == "question":
         due = row.at
-    return Line(
+    return DeskItem(
         title=Sentence(title, values),
         why=Sentence(why, values),
         endpoint=endpoint,

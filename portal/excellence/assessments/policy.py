@@ -3,19 +3,19 @@
 from portal.models import Actor, AssessmentTask, StaffRole
 
 
-def office(actor: Actor) -> bool:
+def membership_staff(actor: Actor) -> bool:
     """Staff who look after membership."""
     return actor.works_on(StaffRole.MEMBERSHIP)
 
 
-def prepares(actor: Actor, _thing: object) -> bool:
+def prepares_assessment(actor: Actor, _thing: object) -> bool:
     """Staff who look after membership."""
-    return office(actor)
+    return membership_staff(actor)
 
 
-def does(actor: Actor, task: AssessmentTask) -> bool:
+def completes_task(actor: Actor, task: AssessmentTask) -> bool:
     """The person who was given the task, and staff who look after membership."""
-    return task.owner_id == actor.id or office(actor)
+    return task.owner_id == actor.id or membership_staff(actor)
 
 
 def is_expert(actor: Actor) -> bool:
@@ -23,6 +23,6 @@ def is_expert(actor: Actor) -> bool:
     return actor.expert
 
 
-def judges(actor: Actor, _thing: object) -> bool:
+def scores_assessment(actor: Actor, _thing: object) -> bool:
     """The experts who assess the cluster."""
     return actor.expert

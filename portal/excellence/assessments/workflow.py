@@ -11,13 +11,13 @@ REPORTED = (S.FROZEN, S.PASSED, S.FAILED)
 
 ASSESSMENT: Workflow[Assessment, Actor] = Workflow(
     Move(name="freeze", label=N_("Freeze the evidence"), sources=(S.PREPARING,), target=S.FROZEN,
-         may=policy.prepares, unless=rules.not_freezable),
+         may=policy.prepares_assessment, unless=rules.not_freezable),
     Move(name="reopen", label=N_("Open the evidence again"), sources=(S.FROZEN,),
-         target=S.PREPARING, may=policy.prepares, unless=rules.not_reopenable),
-    Move(name="pass", label=N_("Passed"), sources=REPORTED, target=S.PASSED, may=policy.prepares,
-         unless=rules.not_over),
+         target=S.PREPARING, may=policy.prepares_assessment, unless=rules.not_reopenable),
+    Move(name="pass", label=N_("Passed"), sources=REPORTED, target=S.PASSED,
+         may=policy.prepares_assessment, unless=rules.not_over),
     Move(name="fail", label=N_("Not passed"), sources=REPORTED, target=S.FAILED,
-         may=policy.prepares, unless=rules.not_over),
+         may=policy.prepares_assessment, unless=rules.not_over),
     Move(name="give_up", label=N_("Give it up"), sources=(S.PREPARING, S.FROZEN),
-         target=S.GIVEN_UP, may=policy.prepares),
+         target=S.GIVEN_UP, may=policy.prepares_assessment),
 )  # fmt: skip

@@ -13,7 +13,7 @@ __all__ = ["init_app", "jobs"]
 
 def init_app(app: Flask) -> None:
     """Register what indicators add to the portal."""
-    audit.learn(IndicatorAction)
+    audit.register_actions(IndicatorAction)
     calculations.init_app()
     panels.init_app()
     personal_data.init_app()

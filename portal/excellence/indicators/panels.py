@@ -17,7 +17,7 @@ ENTRY = AdminEntry(
     about=N_("What the cluster can show from its own records, and what is missing."),
     endpoint="label.index",
     rank=7,
-    may=policy.office,
+    may=policy.membership_staff,
 )
 #: What assessments add to the page of an indicator.
 OF_INDICATOR: list[Callable[[Indicator], Panel | None]] = []

@@ -3,16 +3,16 @@
 from portal.models import Actor, EvidenceDocument, StaffRole
 
 
-def office(actor: Actor) -> bool:
+def membership_staff(actor: Actor) -> bool:
     """Staff who look after membership."""
     return actor.works_on(StaffRole.MEMBERSHIP)
 
 
-def manages(actor: Actor, _thing: object) -> bool:
+def manages_records(actor: Actor, _thing: object) -> bool:
     """Staff who look after membership."""
-    return office(actor)
+    return membership_staff(actor)
 
 
-def looks_after(actor: Actor, document: EvidenceDocument) -> bool:
+def maintains_document(actor: Actor, document: EvidenceDocument) -> bool:
     """The person responsible for the document, and staff who look after membership."""
-    return document.owner_id == actor.id or office(actor)
+    return document.owner_id == actor.id or membership_staff(actor)

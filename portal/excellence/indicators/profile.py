@@ -61,7 +61,7 @@ def parts_of(readings: Mapping[str, IndicatorReading]) -> Sequence[ProfilePart]:
     ]
 
 
-def lacks(readings: Mapping[str, IndicatorReading]) -> Iterator[Sentence]:
+def unmet_minimums(readings: Mapping[str, IndicatorReading]) -> Iterator[Sentence]:
     """Yield what platforms ask for at the least and we do not have."""
     numbers = {key: reading.listed["numbers"] for key, reading in readings.items()}
     committed = numbers.get(COMMITTED, {}).get("committed", 0)

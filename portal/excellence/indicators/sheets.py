@@ -124,7 +124,7 @@ def read_indicators(text: str) -> Sequence[SheetIndicator]:
     indicators: list[SheetIndicator] = []
     for _same, its_rows in groupby(read_rows(rows), key=lambda row: (row.code, row.name)):
         each = join(*its_rows)
-        code = follow(each.code, indicators[-1].code if indicators else "")
+        code = restore_last_zero(each.code, indicators[-1].code if indicators else "")
         if code in {other.code for other in indicators}:
             raise Refused(Sentence(TWICE, {"code": code}))
         indicators.append(replace(each, code=code))
@@ -162,7 +162,7 @@ def read_rows(rows: Rows) -> Iterator[SheetIndicator]:
     for cells in below:
         texts = {key: cell_at(cells, place) for key, place in columns.items()}
         code, rest = read_code(texts["code"])
-        if above and continues(above, texts):
+        if above and continues_indicator(above, texts):
             yield with_texts(above, texts)
         elif not code or (dotted and "." not in code):
             group = begin_group(cells, texts, code) or group
@@ -175,7 +175,7 @@ def read_rows(rows: Rows) -> Iterator[SheetIndicator]:
                 yield with_texts(above, texts)
 
 
-def continues(above: SheetIndicator, texts: Mapping[str, str]) -> bool:
+def continues_indicator(above: SheetIndicator, texts: Mapping[str, str]) -> bool:
     """Tell whether a row only says more of the indicator above it, as under merged cells."""
     is_same = all(texts.get(key, "") in {"", getattr(above, key)} for key in ("name", "group"))
     return is_same and not texts["code"] and any(map(texts.get, ("measure", "evidence", "minimum")))
@@ -257,7 +257,7 @@ def read_day(text: str) -> str:
     return ""
 
 
-def follow(code: str, before: str) -> str:
+def restore_last_zero(code: str, before: str) -> str:
     """Return a number whose last zero a spreadsheet dropped: after 2.9 comes 2.10, and no 2.1."""
     group, _dot, last = before.rpartition(".")
     return (

@@ -11,7 +11,7 @@ __all__ = ["init_app", "jobs", "views"]
 
 def init_app(_app: Flask) -> None:
     """Register what bodies add to the portal."""
-    audit.learn(BodyAction)
+    audit.register_actions(BodyAction)
     panels.init_app()
     searchable.init_app()
     personal_data.init_app()

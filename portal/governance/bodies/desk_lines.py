@@ -25,7 +25,7 @@ from portal.models import (
     belongs_there,
     seat_counts,
 )
-from portal.web.panels import Line
+from portal.web.panels import DeskItem
 
 LaterSeat = aliased(BodySeat)
 #: So long before the end of a term somebody should think of the next.
@@ -35,7 +35,7 @@ OF_BODY = {"slug": Body.slug, "name_en": Body.name_en, "name_nb": Body.name_nb}
 
 def is_managed_by(actor: Actor) -> ColumnElement[bool]:
     """Return the condition for the bodies in which the actor appoints people."""
-    if policy.office(actor):
+    if policy.membership_staff(actor):
         return true()
     led = [id for id in actor.body_ids if actor.leads(id)]
     return and_(Body.id.in_(led), Body.kind.in_(policy.GROUPS)) if led else false()
@@ -43,7 +43,7 @@ def is_managed_by(actor: Actor) -> ColumnElement[bool]:
 
 def gives_seats(actor: Actor) -> bool:
     """Tell whether somebody gives seats anywhere."""
-    return policy.office(actor) or any(actor.leads(id) for id in actor.body_ids)
+    return policy.membership_staff(actor) or any(actor.leads(id) for id in actor.body_ids)
 
 
 def ending_terms(*, actor: Actor, now: datetime) -> DeskQuery | None:
@@ -75,10 +75,10 @@ def is_followed() -> ColumnElement[bool]:
     )
 
 
-def ending_term(row: DeskRow) -> Line:
+def ending_term(row: DeskRow) -> DeskItem:
     """Point to a seat whose term ends soon."""
     values = {"name": row.person, "body": Bilingual.of(row, "name"), "day": row.at}
-    return Line(
+    return DeskItem(
         title=Sentence(N_("The term of %(name)s ends"), values),
         why=Sentence(N_("In “%(body)s”. Give them another term, or the seat to somebody else."),
                      values),
@@ -117,10 +117,10 @@ def ended_terms(*, actor: Actor, now: datetime) -> DeskQuery | None:
     return query.where(*ran_out, *undecided, *uncounted, is_managed_by(actor))
 
 
-def ended_term(row: DeskRow) -> Line:
+def ended_term(row: DeskRow) -> DeskItem:
     """Point to a seat whose term ran out, until somebody says what follows."""
     values = {"name": row.person, "body": Bilingual.of(row, "name")}
-    return Line(
+    return DeskItem(
         title=Sentence(N_("The term of %(name)s has ended"), values),
         why=Sentence(N_("In “%(body)s”. Give them another term, or the seat to somebody else, or"
                         " leave it empty."), values),
@@ -132,7 +132,7 @@ def ended_term(row: DeskRow) -> Line:
 
 def former_members(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the seats of organisations whose membership is over, for the office to decide."""
-    if not policy.office(actor):
+    if not policy.membership_staff(actor):
         return None
     labels = {"person": Person.name, "whose": Organisation.display_name}
     query = select(*columns(**labels, **OF_BODY)).select_from(BodySeat)
@@ -141,10 +141,10 @@ def former_members(*, actor: Actor, now: datetime) -> DeskQuery | None:
     return query.where(*seat_counts(now=now), for_members, was_member(now=now))
 
 
-def former_member(row: DeskRow) -> Line:
+def former_member(row: DeskRow) -> DeskItem:
     """Point to the body in which somebody sits for an organisation that is no member any more."""
     values = {"name": row.person, "organisation": row.whose, "body": Bilingual.of(row, "name")}
-    return Line(
+    return DeskItem(
         title=Sentence(N_("%(organisation)s is no member any more, and sits in “%(body)s”"),
                        values),
         why=Sentence(N_("End the seat of %(name)s, or appoint them in person: the seat stays until"
@@ -165,10 +165,10 @@ def inactive_seats(*, actor: Actor, now: datetime) -> DeskQuery | None:
     return query.where(*is_current, ~belongs_there(now=now), is_managed_by(actor))
 
 
-def inactive_seat(row: DeskRow) -> Line:
+def inactive_seat(row: DeskRow) -> DeskItem:
     """Point to the body that has an inactive seat."""
     values = {"name": row.person, "organisation": row.whose, "body": Bilingual.of(row, "name")}
-    return Line(
+    return DeskItem(
         title=Sentence(N_("The seat of %(name)s in “%(body)s” does not count"), values),
         why=Sentence(N_("They do not belong to %(organisation)s in the portal. It can invite them;"
                         " or end the seat, or appoint them in person."), values),
@@ -188,9 +188,9 @@ def bodies_without_chair(*, actor: Actor, now: datetime) -> DeskQuery | None:
     return query.where(chair, ~chair.where(follows))
 
 
-def body_without_chair(row: DeskRow) -> Line:
+def body_without_chair(row: DeskRow) -> DeskItem:
     """Point to a body that nobody leads."""
-    return Line(
+    return DeskItem(
         title=Sentence(N_("“%(body)s” has no chair"), {"body": Bilingual.of(row, "name")}),
         why=Sentence(N_("Appoint one: somebody who sits there, or somebody new.")),
         endpoint="governance.appoint",
@@ -208,9 +208,9 @@ def own_ending_terms(*, actor: Actor, now: datetime) -> DeskQuery | None:
     return query.where(*ends_soon(now=now), *own, ~is_managed_by(actor))
 
 
-def own_ending_term(row: DeskRow) -> Line:
+def own_ending_term(row: DeskRow) -> DeskItem:
     """Tell somebody in time that they leave, unless they are given another term."""
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Your term in “%(body)s” ends"), {"body": Bilingual.of(row, "name")}),
         why=Sentence(N_("Tell whoever leads it if you would like another.")),
         endpoint="governance.body",
@@ -231,10 +231,10 @@ def left_seats(*, actor: Actor, now: datetime) -> DeskQuery | None:
     return query.where(BodySeat.awaits_successor, or_(is_managed_by(actor), own))
 
 
-def left_seat(row: DeskRow) -> Line:
+def left_seat(row: DeskRow) -> DeskItem:
     """Point to a seat that somebody left."""
     values = {"name": row.person, "body": Bilingual.of(row, "name")}
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Name a successor of %(name)s"), values),
         why=Sentence(N_("The seat in “%(body)s” is empty."), values),
         endpoint="governance.hand_on_seat",
@@ -262,10 +262,10 @@ def empty_seats(*, actor: Actor, now: datetime) -> DeskQuery | None:
     return query.where(*appointed, Body.size > occupied, is_managed_by(actor))
 
 
-def empty_seat(row: DeskRow) -> Line:
+def empty_seat(row: DeskRow) -> DeskItem:
     """Point to a body with empty seats."""
     values = {"number": row.number, "body": Bilingual.of(row, "name")}
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Empty seats in “%(body)s”: %(number)s"), values),
         why=Sentence(N_("Appoint somebody, or make it smaller.")),
         endpoint="governance.body",
@@ -284,10 +284,10 @@ def seat_requests(*, actor: Actor, now: datetime) -> DeskQuery | None:
     return query.where(*conditions).order_by(SeatRequest.created_at)
 
 
-def seat_request(row: DeskRow) -> Line:
+def seat_request(row: DeskRow) -> DeskItem:
     """Point to somebody who would like a seat."""
     values = {"name": row.person, "body": Bilingual.of(row, "name")}
-    return Line(
+    return DeskItem(
         title=Sentence(N_("%(name)s would like a seat in “%(body)s”"), values),
         why=Sentence(N_("Accept or decline; they get a letter.")),
         endpoint="governance.body",
@@ -303,10 +303,10 @@ def unread_rules(*, actor: Actor, now: datetime) -> DeskQuery:
     return query.join_from(BodySeat, Body).where(*mine, not_over(now=now))
 
 
-def unread_rule(row: DeskRow) -> Line:
+def unread_rule(row: DeskRow) -> DeskItem:
     """Point somebody to the rules that they have to accept."""
     values = {"body": Bilingual.of(row, "name")}
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Accept the rules on competition for “%(body)s”"), values),
         why=Sentence(N_("Your seat counts from then on.")),
         endpoint="governance.accept_rules",

@@ -31,24 +31,24 @@ from portal.models import (
 )
 from portal.platform import cluster, language
 from portal.platform.auth.who import current_actor, request_time
-from portal.platform.newcomers import InvitedPerson
+from portal.platform.invitees import InvitedPerson
 from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.choices import distinct_names
 from portal.web.forms.fields import (
-    Between,
     DayField,
     DisplayValue,
+    InRange,
     MarkedText,
     MaxLength,
     NewKey,
     OneLanguage,
     PercentField,
     Prose,
-    Trimmed,
+    TrimmedField,
     WholeField,
 )
-from portal.web.forms.form import BlankForm, Edited, Form
-from portal.web.forms.newcomers import InvitationFields
+from portal.web.forms.form import BlankForm, Form, VersionedForm
+from portal.web.forms.invitees import InvitationFields
 from portal.web.forms.organisations import OrganisationField
 from portal.web.forms.words import WordField, choices
 
@@ -62,11 +62,11 @@ class BodyForm(Form):
     """What a body is for, who reads of it, and who comes to sit in it."""
 
     kind = SelectField(_("Kind"), choices=choices(BodyKind), coerce=WordField(BodyKind))
-    name_en = Trimmed(
+    name_en = TrimmedField(
         _("Name in English"),
         validators=[OneLanguage(_("Write a name, in English or in Norwegian.")), LINE],
     )
-    name_nb = Trimmed(_("Name in Norwegian"), validators=[LINE])
+    name_nb = TrimmedField(_("Name in Norwegian"), validators=[LINE])
     mandate_en = MarkedText(_("What it is for, in English"), description=MARKS, validators=[TEXT])
     mandate_nb = MarkedText(_("What it is for, in Norwegian"), validators=[TEXT])
     audience = SelectField(
@@ -104,14 +104,14 @@ class BodyForm(Form):
         ),
         validators=[
             Optional(),
-            Between(1, 500),
+            InRange(1, 500),
         ],
     )
     term_months = WholeField(
         _("For how many months is somebody appointed?"),
         validators=[
             Optional(),
-            Between(1, 120),
+            InRange(1, 120),
         ],
     )
     notice_days = WholeField(
@@ -119,7 +119,7 @@ class BodyForm(Form):
         default=7,
         validators=[
             InputRequired(_("Write how many days.")),
-            Between(0, 365),
+            InRange(0, 365),
         ],
     )
     quorum_percent = PercentField(
@@ -127,7 +127,7 @@ class BodyForm(Form):
         default=50,
         validators=[
             InputRequired(_("Write a number from 0 to 100.")),
-            Between(0, 100),
+            InRange(0, 100),
         ],
     )
 
@@ -160,7 +160,7 @@ class NewBodyForm(BodyForm, BlankForm):
     key = NewKey()
 
 
-class EditBodyForm(Edited, BodyForm):
+class EditBodyForm(VersionedForm, BodyForm):
     """Edit an existing body."""
 
     corrects_quorum = BooleanField(
@@ -213,7 +213,7 @@ class SuccessorForm(InvitationFields):
         if seat.ends_at and seat.ends_at > request_time():
             first = language.day_of(seat.ends_at, language.zone())
         form = cls(data={"starts_on": first, "ends_on": last_day_of_successor(seat, first)})
-        if not policy.appoints(current_actor(), seat.body):
+        if not policy.gives_seats(current_actor(), seat.body):
             del form.organisation
         return form
 
@@ -230,7 +230,7 @@ def today() -> date:
 class NextTermForm(SuccessorForm):
     """Who has a seat after somebody who still sits there: that person again, or another."""
 
-    email = Trimmed(
+    email = TrimmedField(
         _("E-mail"),
         description=_("Leave it empty to give the same person another term."),
         filters=[email_address],
@@ -420,7 +420,9 @@ class DeclineForm(BlankForm):
 class LetterForm(BlankForm):
     """What the chair writes to everybody."""
 
-    subject = Trimmed(_("Subject"), validators=[DataRequired(_("Write what it is about.")), LINE])
+    subject = TrimmedField(
+        _("Subject"), validators=[DataRequired(_("Write what it is about.")), LINE]
+    )
     text = MarkedText(
         _("Message"),
         description=_("Answers come to you. **Bold**, - lists and [links](https://…) work."),

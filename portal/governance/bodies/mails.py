@@ -8,8 +8,8 @@ from portal.governance.bodies import policy
 from portal.governance.bodies.rules import DAY
 from portal.models import Actor, Body, BodySeat, GovernanceAudience, Person, SeatRequest
 from portal.platform import language, mail
+from portal.platform.invitees import lead_to
 from portal.platform.mail import Letter
-from portal.platform.newcomers import lead_to
 
 SITS = N_("You get this because you have a seat in “%(body)s”.")
 ASKED = N_("You get this because you asked for a seat in “%(body)s”.")

@@ -17,27 +17,27 @@ GROUPS = (BodyKind.WORKING_GROUP, BodyKind.COMMITTEE)
 BOARDS = (BodyKind.BOARD, BodyKind.ADVISORY_BOARD)
 
 
-def office(actor: Actor) -> bool:
+def membership_staff(actor: Actor) -> bool:
     """Staff who look after members."""
     return actor.works_on(StaffRole.MEMBERSHIP)
 
 
-def manages(actor: Actor, _body: Body) -> bool:
+def manages_body(actor: Actor, _body: Body) -> bool:
     """Staff who look after members."""
-    return office(actor)
+    return membership_staff(actor)
 
 
-def appoints(actor: Actor, body: Body) -> bool:
+def gives_seats(actor: Actor, body: Body) -> bool:
     """Staff who look after members; of a group also its chair, deputy chair and secretary."""
-    return office(actor) or (body.kind in GROUPS and actor.leads(body.id))
+    return membership_staff(actor) or (body.kind in GROUPS and actor.leads(body.id))
 
 
-def writes(actor: Actor, body: Body) -> bool:
+def writes_to_body(actor: Actor, body: Body) -> bool:
     """Chair, deputy chair and secretary of a body, and staff who look after members."""
-    return office(actor) or actor.leads(body.id)
+    return membership_staff(actor) or actor.leads(body.id)
 
 
-def asks(actor: Actor, body: Body) -> bool:
+def requests_seat(actor: Actor, body: Body) -> bool:
     """People of members who have no seat in a body that takes them."""
     return is_welcome(actor, body) and body.id not in actor.body_ids
 
@@ -56,38 +56,38 @@ def reads_names(actor: Actor) -> bool:
     return actor.is_of_member or actor.is_staff_of_any
 
 
-def ends(actor: Actor, seat: BodySeat) -> bool:
+def ends_seat(actor: Actor, seat: BodySeat) -> bool:
     """Whoever has the seat, and those who give seats in this body."""
     own = actor.verified and seat.person_id == actor.id and not seat.awaits_successor
-    return own or appoints(actor, seat.body)
+    return own or gives_seats(actor, seat.body)
 
 
-def hands_on(actor: Actor, seat: BodySeat) -> bool:
+def hands_on_seat(actor: Actor, seat: BodySeat) -> bool:
     """Those who give seats in this body; in a group also the organisation whose person left."""
     own = seat.awaits_successor and actor.represents(seat.organisation_id)
-    return appoints(actor, seat.body) or (seat.body.kind in GROUPS and own)
+    return gives_seats(actor, seat.body) or (seat.body.kind in GROUPS and own)
 
 
-def strikes_out(actor: Actor, seat: BodySeat) -> bool:
+def strikes_out_seat(actor: Actor, seat: BodySeat) -> bool:
     """Those who give seats in this body."""
-    return appoints(actor, seat.body)
+    return gives_seats(actor, seat.body)
 
 
-def holds(actor: Actor, seat: BodySeat) -> bool:
+def holds_seat(actor: Actor, seat: BodySeat) -> bool:
     """The person whose seat it is."""
     return actor.verified and seat.person_id == actor.id
 
 
-def answers(actor: Actor, request: SeatRequest) -> bool:
+def answers_request(actor: Actor, request: SeatRequest) -> bool:
     """Those who give seats in the body that is asked."""
-    return appoints(actor, request.body)
+    return gives_seats(actor, request.body)
 
 
-def takes_back(actor: Actor, request: SeatRequest) -> bool:
+def withdraws_request(actor: Actor, request: SeatRequest) -> bool:
     """The person who asked."""
     return request.person_id == actor.id
 
 
-def closes(actor: Actor, _request: SeatRequest) -> bool:
+def closes_request(actor: Actor, _request: SeatRequest) -> bool:
     """The portal itself, once the body or the person who asked is gone."""
     return actor is PORTAL

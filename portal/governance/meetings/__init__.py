@@ -19,8 +19,8 @@ __all__ = ["init_app", "jobs", "views"]
 
 def init_app(_app: Flask) -> None:
     """Register what meetings add to the portal."""
-    audit.learn(MeetingAction)
-    audit.learn(ResolutionAction)
+    audit.register_actions(MeetingAction)
+    audit.register_actions(ResolutionAction)
     calendars.init_app()
     desk_lines.init_app()
     panels.init_app()

@@ -54,7 +54,7 @@ from portal.models import (
 )
 from portal.models.governance.meetings import stepped_out_of
 from portal.platform import language
-from portal.web.panels import Line
+from portal.web.panels import DeskItem
 
 #: How far ahead a desk looks for meetings, unless their body gives longer notice.
 COMING = timedelta(days=21)
@@ -112,9 +112,9 @@ def init_app() -> None:
 
 def make_line(
     title: str, why: str, row: DeskRow, *, endpoint: str, over: bool = False, waits: bool = True
-) -> Line:
+) -> DeskItem:
     """Make a desk line of a row; with `over`, its moment is past."""
-    return Line(
+    return DeskItem(
         title=Sentence(title, {"title": row.text}),
         why=Sentence(why),
         endpoint=endpoint,
@@ -138,11 +138,11 @@ def follow_ups(*, actor: Actor, now: datetime) -> DeskQuery:
     )
 
 
-def follow_up(row: DeskRow) -> Line:
+def follow_up(row: DeskRow) -> DeskItem:
     """Point to an open follow-up."""
     zone = language.zone()
     by = first_moment(date.fromisoformat(row.slug) + DAY, zone=zone) if row.slug else None
-    return Line(
+    return DeskItem(
         title=Sentence(N_("To do: %(title)s"), {"title": Bilingual.of(row, "name")}),
         why=Sentence(N_("You see to this resolution.")),
         endpoint="governance.resolution",
@@ -154,7 +154,7 @@ def follow_up(row: DeskRow) -> Line:
 def left_follow_ups(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the follow-ups whose owner has left or stepped out, for those who reassign them."""
     led = led_by(actor)
-    if not led and not policy.office(actor):
+    if not led and not policy.membership_staff(actor):
         return None
     stepped_out = exists().where(
         Recusal.item_id == Resolution.item_id, Recusal.person_id == FollowUp.owner_id
@@ -169,12 +169,12 @@ def left_follow_ups(*, actor: Actor, now: datetime) -> DeskQuery | None:
         .where(~stepped_out_of(Resolution.item_id, actor=actor))
         .where(~WrittenProcedure.left_by(Resolution.id, actor=actor))
     )
-    return gone if policy.office(actor) else gone.where(Resolution.body_id.in_(led))
+    return gone if policy.membership_staff(actor) else gone.where(Resolution.body_id.in_(led))
 
 
-def left_follow_up(row: DeskRow) -> Line:
+def left_follow_up(row: DeskRow) -> DeskItem:
     """Point to a follow-up that needs a new owner."""
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Choose who sees to “%(title)s”"), {"title": Bilingual.of(row, "name")}),
         why=Sentence(N_("Whoever did has left.")),
         endpoint="governance.entrust_resolution",
@@ -219,7 +219,7 @@ def has_answered(actor: Actor) -> ColumnElement[bool]:
     return case((BodyMeeting.body_id.in_(assembly), for_all), else_=in_person)
 
 
-def meeting_to_come(row: DeskRow) -> Line:
+def meeting_to_come(row: DeskRow) -> DeskItem:
     """Point to a meeting, and ask those who have not answered whether they come."""
     read = N_("You have said whether you come. Here are the agenda and the papers.")
     why = read if row.number else N_("Read the papers, and say whether you come.")
@@ -248,7 +248,7 @@ def minutes_to_approve(*, actor: Actor, now: datetime) -> DeskQuery | None:
     Those were there: the person with a vote, the member whoever spoke for it.
     A person who has left the body is still asked, unless they are of the office.
     """
-    if not actor.seats and policy.office(actor):
+    if not actor.seats and policy.membership_staff(actor):
         return None
     seats = select(BodySeat.id).where(actor.is_proven_as(BodySeat.person_id))
     in_person, for_member = (
@@ -265,14 +265,14 @@ def minutes_to_approve(*, actor: Actor, now: datetime) -> DeskQuery | None:
         )
     )
     sits = BodyMeeting.body_id.in_(actor.body_ids)
-    as_person = sits & in_person if policy.office(actor) else in_person
+    as_person = sits & in_person if policy.membership_staff(actor) else in_person
     return select(*columns(number=case((in_person, 1), else_=0), **OF_MEETING)).where(
         BodyMeeting.state == BodyMeetingState.MINUTED,
         as_person | (sits & for_member),
     )
 
 
-def minutes_that_wait(row: DeskRow) -> Line:
+def minutes_that_wait(row: DeskRow) -> DeskItem:
     """Point to minutes that wait to be approved."""
     why = N_("You were there.") if row.number else N_("Your organisation was there.")
     return make_line(
@@ -319,10 +319,10 @@ def proposals_to_count(*, actor: Actor, now: datetime) -> DeskQuery | None:
 
     Whoever stepped out cannot count them; where no other leads, the office does.
     """
-    if not (led := led_by(actor)) and not policy.office(actor):
+    if not (led := led_by(actor)) and not policy.membership_staff(actor):
         return None
     theirs: ColumnElement[bool] = WrittenProcedure.body_id.in_(led)
-    if policy.office(actor):
+    if policy.membership_staff(actor):
         out = aliased(BodySeat)
         stepped_out = exists().where(
             WrittenAnswer.procedure_id == WrittenProcedure.id,
@@ -352,7 +352,7 @@ def meetings_to_see_to(
     Whoever stepped out of an item cannot write all of the minutes.
     """
     theirs: ColumnElement[bool] = BodyMeeting.body_id.in_(led_by(actor))
-    if policy.office(actor):
+    if policy.membership_staff(actor):
         stepped_out = exists().where(
             AgendaItem.meeting_id == BodyMeeting.id,
             Recusal.item_id == AgendaItem.id,

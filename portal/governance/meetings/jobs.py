@@ -27,7 +27,8 @@ def close_written_procedures() -> None:
     """Count the answers to proposals whose time is over; ask new voters about the others."""
     now = clock.now()
     with transaction(writing=False):
-        due, under_way = procedure_queries.due(now=now), procedure_queries.under_way(now=now)
+        due = procedure_queries.due_procedures(now=now)
+        under_way = procedure_queries.under_way(now=now)
     jobs.for_each_of(
         (due, lambda id: written_procedures.close_when_due(id, now=now)),
         (under_way, lambda id: written_procedures.ask_late_voters(id, now=now)),

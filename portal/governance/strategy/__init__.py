@@ -11,8 +11,8 @@ __all__ = ["init_app", "jobs", "views"]
 
 def init_app(_app: Flask) -> None:
     """Register what the strategy adds to the portal."""
-    audit.learn(StrategyAuditAction)
-    audit.learn(ConsultationAuditAction)
+    audit.register_actions(StrategyAuditAction)
+    audit.register_actions(ConsultationAuditAction)
     panels.init_app()
     personal_data.init_app()
     searchable.init_app()

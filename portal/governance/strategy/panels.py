@@ -29,7 +29,7 @@ from portal.models import (
 )
 from portal.platform import language
 from portal.web import panels
-from portal.web.panels import Line
+from portal.web.panels import DeskItem
 
 #: How often the owner of an action is asked to report progress.
 UPDATE_EVERY = timedelta(days=90)
@@ -57,9 +57,9 @@ def unsent_responses(*, actor: Actor, now: datetime) -> DeskQuery | None:
     )
 
 
-def unsent_response(row: DeskRow) -> Line:
+def unsent_response(row: DeskRow) -> DeskItem:
     """Ask for an answer before the last day is over."""
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Tell us what you think: “%(title)s”"), title_values(row)),
         why=Sentence(FOR_COMPANY if row.whose else MINUTES, {"company": row.whose}),
         endpoint="governance.consultation_response",
@@ -81,7 +81,7 @@ def title_values(row: DeskRow) -> dict[str, object]:
 
 def closed_consultations(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the closed consultations whose outcomes are not published yet."""
-    if not policy.office(actor):
+    if not policy.membership_staff(actor):
         return None
     last = cast(Consultation.closes_on, String)
     answered = exists().where(
@@ -96,11 +96,11 @@ def closed_consultations(*, actor: Actor, now: datetime) -> DeskQuery | None:
     )
 
 
-def closed_consultation(row: DeskRow) -> Line:
+def closed_consultation(row: DeskRow) -> DeskItem:
     """Point the office to thoughts that wait for an answer, or to a consultation without any."""
     heard = N_("It is closed, and members wait to hear.")
     silent = N_("It is closed, and nobody answered. Publish that, and it is over.")
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Say what became of “%(title)s”"), title_values(row)),
         why=Sentence(heard if row.number else silent),
         endpoint="governance.consultation",
@@ -137,7 +137,7 @@ def silent_actions(*, actor: Actor, now: datetime) -> DeskQuery | None:
 
 def left_actions(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the actions in force that nobody answers for, since whoever did has left."""
-    if not policy.office(actor):
+    if not policy.membership_staff(actor):
         return None
     title = {"name_en": StrategyAction.title_en, "name_nb": StrategyAction.title_nb}
     query = select(*columns(id=StrategyAction.id, **title)).select_from(StrategyAction)
@@ -145,9 +145,9 @@ def left_actions(*, actor: Actor, now: datetime) -> DeskQuery | None:
     return whole.where(Strategy.state == StrategyState.ADOPTED, has_left(now=now))
 
 
-def left_action(row: DeskRow) -> Line:
+def left_action(row: DeskRow) -> DeskItem:
     """Point to an action that needs somebody else to answer for it."""
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Choose who answers for “%(title)s”"), title_values(row)),
         why=Sentence(N_("Whoever did has left.")),
         endpoint="governance.hand_over_strategy_action",
@@ -157,7 +157,7 @@ def left_action(row: DeskRow) -> Line:
 
 def missing_reviews(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the strategy in force while the last year has no review."""
-    if not policy.office(actor):
+    if not policy.membership_staff(actor):
         return None
     last_year = rules.local_day(now=now).year - 1
     query = select(*columns(id=Strategy.id, number=literal(last_year)))
@@ -165,9 +165,9 @@ def missing_reviews(*, actor: Actor, now: datetime) -> DeskQuery | None:
     return query.where(in_force, queries.waits_for_review(last_year))
 
 
-def missing_review(row: DeskRow) -> Line:
+def missing_review(row: DeskRow) -> DeskItem:
     """Ask the office what a year brought."""
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Write the review of %(year)s"), {"year": str(row.number)}),
         why=Sentence(N_("Whoever reads the strategy sees what each year brought.")),
         endpoint="governance.write_review",
@@ -175,10 +175,10 @@ def missing_review(row: DeskRow) -> Line:
     )
 
 
-def silent_action(row: DeskRow) -> Line:
+def silent_action(row: DeskRow) -> DeskItem:
     """Ask whoever answers for an action how far it is."""
     read_on = date.fromisoformat(row.text) if row.text else None
-    return Line(
+    return DeskItem(
         title=Sentence(N_("How far is “%(title)s”?"), title_values(row)),
         why=Sentence(N_("A figure and a word are enough. Readers of the strategy see them.")),
         endpoint="governance.update_strategy_action",

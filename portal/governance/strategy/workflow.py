@@ -20,9 +20,9 @@ STRATEGY: Workflow[Strategy, Actor] = Workflow(
 
 CONSULTATION: Workflow[Consultation, Actor] = Workflow(
     Move(name="publish", label=N_("Publish"), sources=(C.DRAFT,), target=C.PUBLISHED,
-         may=policy.consults, unless=rules.is_incomplete),
+         may=policy.manages_consultation, unless=rules.is_incomplete),
     Move(name="call_back", label=N_("Take it back"), sources=(C.PUBLISHED,), target=C.DRAFT,
-         may=policy.consults, unless=rules.has_opened),
+         may=policy.manages_consultation, unless=rules.has_opened),
     Move(name="answer", label=N_("Publish what became of it"), sources=(C.PUBLISHED,),
-         target=C.ANSWERED, may=policy.consults, unless=rules.is_not_over),
+         target=C.ANSWERED, may=policy.manages_consultation, unless=rules.is_not_over),
 )  # fmt: skip

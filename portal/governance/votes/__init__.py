@@ -14,7 +14,7 @@ __all__ = ["init_app", "jobs", "views"]
 
 def init_app(app: Flask) -> None:
     """Register what votes add to the portal."""
-    audit.learn(BallotAction)
+    audit.register_actions(BallotAction)
     audit.name_subjects(Ballot, lambda row: Bilingual.of(row, "title"))
     panels.init_app()
     personal_data.init_app()

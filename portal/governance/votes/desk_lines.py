@@ -19,7 +19,7 @@ from portal.models import (
     Organisation,
     Person,
 )
-from portal.web.panels import Line
+from portal.web.panels import DeskItem
 
 NO_EMPTY_SEAT = N_(
     "“%(body)s” had no empty seat. End one, then appoint them or give them another term."
@@ -54,10 +54,10 @@ def votes_to_cast(*, actor: Actor, now: datetime) -> DeskQuery | None:
     )
 
 
-def vote_to_cast(row: DeskRow) -> Line:
+def vote_to_cast(row: DeskRow) -> DeskItem:
     """Point to a vote that an organisation has not used."""
     values = {"title": Bilingual.of(row, "name"), "organisation": row.text}
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Vote on “%(title)s”"), values),
         why=Sentence(N_("%(organisation)s has not voted yet."), values),
         endpoint="governance.ballot",
@@ -69,7 +69,7 @@ def vote_to_cast(row: DeskRow) -> Line:
 def votes_to_certify(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the votes that are over, and that somebody could certify."""
     led = [id for id in actor.body_ids if actor.leads(id)]
-    if not policy.office(actor) and not led:
+    if not policy.membership_staff(actor) and not led:
         return None
     stands = exists().where(BallotOption.ballot_id == Ballot.id, BallotOption.person_id == actor.id)
     query = select(*columns(at=Ballot.closes_at, **OF_BALLOT)).where(
@@ -78,12 +78,12 @@ def votes_to_certify(*, actor: Actor, now: datetime) -> DeskQuery | None:
         ~stands,
         or_(Ballot.first_certified_by_id.is_(None), Ballot.first_certified_by_id != actor.id),
     )
-    return query if policy.office(actor) else query.where(Ballot.body_id.in_(led))
+    return query if policy.membership_staff(actor) else query.where(Ballot.body_id.in_(led))
 
 
-def vote_to_certify(row: DeskRow) -> Line:
+def vote_to_certify(row: DeskRow) -> DeskItem:
     """Point to a vote whose protocol is to be certified."""
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Certify the vote on “%(title)s”"), {"title": Bilingual.of(row, "name")}),
         why=Sentence(N_("It is closed. Two people certify its protocol.")),
         endpoint="governance.ballot",
@@ -94,17 +94,17 @@ def vote_to_certify(row: DeskRow) -> Line:
 
 def elected_without_seat(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select who was elected to a body that had no empty seat."""
-    if not policy.office(actor):
+    if not policy.membership_staff(actor):
         return None
     labels = {"slug": Body.slug, "name_en": Body.name_en, "name_nb": Body.name_nb}
     row_columns = columns(person=Person.name, at=Ballot.certified_at, **labels)
     return select_unseated(now=now).with_only_columns(*row_columns)
 
 
-def elected_person(row: DeskRow) -> Line:
+def elected_person(row: DeskRow) -> DeskItem:
     """Point to the body in which somebody is to get a seat."""
     values = {"name": row.person, "body": Bilingual.of(row, "name")}
-    return Line(
+    return DeskItem(
         title=Sentence(N_("%(name)s was elected and has no seat yet"), values),
         why=Sentence(NO_EMPTY_SEAT, values),
         endpoint="governance.body",

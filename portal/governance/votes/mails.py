@@ -9,7 +9,7 @@ from portal.governance.votes.presentation import name_candidate
 from portal.governance.votes.protocols import TOO_FEW
 from portal.governance.votes.queries.electorate import turnout
 from portal.models import Ballot, BallotDeputy, BallotEntitlement, GovernanceAudience, Person
-from portal.platform import mail, newcomers
+from portal.platform import invitees, mail
 from portal.platform.mail import Letter
 
 VOTE = Sentence(N_("Open the vote"))
@@ -82,7 +82,7 @@ def stands(ballot: Ballot, person: Person, *, now: datetime) -> Letter:
             Sentence(text, values),
             Sentence(N_("If you do not want to stand, tell our office before members vote.")),
         ),
-        **newcomers.lead_to(person, f"/votes/{ballot.id}", VOTE, now=now),
+        **invitees.lead_to(person, f"/votes/{ballot.id}", VOTE, now=now),
         why=Sentence(N_("You get this because somebody proposed you.")),
     )
 

@@ -18,34 +18,38 @@ class VotingRight(Protocol):
         """The deputy for this vote."""
 
 
-def office(actor: Actor) -> bool:
+def membership_staff(actor: Actor) -> bool:
     """Staff who look after members."""
     return actor.works_on(StaffRole.MEMBERSHIP)
 
 
-def runs(actor: Actor, ballot: Ballot) -> bool:
+def manages_ballot(actor: Actor, ballot: Ballot) -> bool:
     """Staff who look after members, and those who lead the assembly."""
-    return office(actor) or actor.leads(ballot.body_id)
+    return membership_staff(actor) or actor.leads(ballot.body_id)
 
 
-def runs_candidate(actor: Actor, option: BallotOption) -> bool:
+def manages_candidate(actor: Actor, option: BallotOption) -> bool:
     """Those who run the election."""
-    return runs(actor, option.ballot)
+    return manages_ballot(actor, option.ballot)
 
 
-def certifies(actor: Actor, ballot: Ballot) -> bool:
+def certifies_ballot(actor: Actor, ballot: Ballot) -> bool:
     """Those who run the vote, except its candidates."""
-    return runs(actor, ballot) and actor.id not in {each.person_id for each in ballot.options}
+    return manages_ballot(actor, ballot) and actor.id not in {
+        each.person_id for each in ballot.options
+    }
 
 
-def cancels(actor: Actor, ballot: Ballot) -> bool:
+def cancels_ballot(actor: Actor, ballot: Ballot) -> bool:
     """Those who run the vote; its candidates only while it is a draft."""
-    return runs(actor, ballot) if ballot.state is BallotState.DRAFT else certifies(actor, ballot)
+    if ballot.state is BallotState.DRAFT:
+        return manages_ballot(actor, ballot)
+    return certifies_ballot(actor, ballot)
 
 
 def reads_voters(actor: Actor, ballot: Ballot) -> bool:
     """Those who run the vote; once it is certified, also members, staff and whoever has a seat."""
-    return ballot.state is BallotState.CERTIFIED or runs(actor, ballot)
+    return ballot.state is BallotState.CERTIFIED or manages_ballot(actor, ballot)
 
 
 def names_deputy(actor: Actor, right: VotingRight) -> bool:
@@ -53,7 +57,7 @@ def names_deputy(actor: Actor, right: VotingRight) -> bool:
     return actor.represents(right.organisation_id)
 
 
-def votes(actor: Actor, right: VotingRight) -> bool:
+def casts_vote(actor: Actor, right: VotingRight) -> bool:
     """Those who may bind the organisation, and the deputy whom it named."""
     return names_deputy(actor, right) or is_deputy(actor, right)
 

@@ -1,6 +1,6 @@
 """What can be chosen in a vote, as people read it."""
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.core.wording import N_
 from portal.models import BallotAnswer, BallotKind, BallotOption
 from portal.platform.language import translate
@@ -22,17 +22,17 @@ def name_option(option: BallotOption) -> str:
 
 def name_candidate(option: BallotOption) -> str:
     """Return the name of a candidate alone, or as on the ballot if a namesake stands too."""
-    return name_option(option) if namesakes(option) else present(option.person).name
+    return name_option(option) if namesakes(option) else require_found(option.person).name
 
 
 def name_with_organisation(option: BallotOption) -> str:
     """Return the name of a candidate, and for whom they stand."""
-    name = present(option.person).name
+    name = require_found(option.person).name
     return f"{name}, {option.organisation.display_name}" if option.organisation else name
 
 
 def namesakes(option: BallotOption) -> list[BallotOption]:
     """Return the other candidates who have the name of this one."""
-    name = present(option.person).name.casefold()
+    name = require_found(option.person).name.casefold()
     others = (each for each in option.ballot.options if each is not option)
     return [each for each in others if each.person and each.person.name.casefold() == name]

@@ -34,7 +34,9 @@ def write_protocol(ballot: Ballot, *, now: datetime) -> bytes:
     if result is None:
         raise Refused(NOT_COUNTED)
     first_id = ballot.first_certified_by_id
-    is_signed = ballot.certified_at or still_counts(first_id, policy.certifies, ballot, now=now)
+    is_signed = ballot.certified_at or still_counts(
+        first_id, policy.certifies_ballot, ballot, now=now
+    )
     profile = cluster.profile()
     content = {
         "sender": profile.name if profile else "",

@@ -17,15 +17,15 @@ from portal.platform import cluster
 from portal.platform.language import localized_text
 from portal.web.forms.choices import as_id, as_optional_id
 from portal.web.forms.fields import (
-    Between,
+    InRange,
     MarkedText,
     MaxLength,
     NewKey,
     OneLanguage,
-    Trimmed,
+    TrimmedField,
     WholeField,
 )
-from portal.web.forms.form import Edited, Form
+from portal.web.forms.form import Form, VersionedForm
 from portal.web.forms.words import WordField, choices
 from portal.web.money import KronerField
 
@@ -36,10 +36,10 @@ class ItemForm(Form):
     """What is offered, to whom, what it costs and is worth, and how soon there is an answer."""
 
     kind = SelectField(_("What is it?"), coerce=WordField(HelpKind), choices=choices(HelpKind))
-    name_en = Trimmed(
+    name_en = TrimmedField(
         _("Name in English"), [OneLanguage(_("Write a name, in English or in Norwegian.")), LINE]
     )
-    name_nb = Trimmed(_("Name in Norwegian"), [LINE])
+    name_nb = TrimmedField(_("Name in Norwegian"), [LINE])
     about_en = MarkedText(_("More about it, in English"), [TEXT])
     about_nb = MarkedText(_("More about it, in Norwegian"), [TEXT])
     audience = SelectField(
@@ -55,14 +55,14 @@ class ItemForm(Form):
     unit = SelectField(_("Counted in"), coerce=WordField(HelpUnit), choices=choices(HelpUnit))
     yearly = WholeField(
         _("How many are there in a year?"),
-        [Optional(), Between(1, 100_000)],
+        [Optional(), InRange(1, 100_000)],
         description=_("For all companies together. Left empty, there is no limit."),
     )
     answer_days = WholeField(
         _("Working days until an answer"),
         [
             InputRequired(_("Write a number of days.")),
-            Between(1, 60),
+            InRange(1, 60),
         ],
         default=5,
     )
@@ -162,7 +162,7 @@ class NewItemForm(ItemForm):
             )  # fmt: skip
 
 
-class EditItemForm(Edited, ItemForm):
+class EditItemForm(VersionedForm, ItemForm):
     """Edit an item of the catalogue."""
 
     @classmethod

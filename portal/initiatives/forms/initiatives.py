@@ -25,8 +25,15 @@ from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.choices import as_id, distinct_names
-from portal.web.forms.fields import DayField, MarkedText, MaxLength, NewKey, OneLanguage, Trimmed
-from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.fields import (
+    DayField,
+    MarkedText,
+    MaxLength,
+    NewKey,
+    OneLanguage,
+    TrimmedField,
+)
+from portal.web.forms.form import BlankForm, Form, VersionedForm
 from portal.web.forms.uploads import UploadField
 from portal.web.forms.words import WordField, choices
 
@@ -38,15 +45,15 @@ TEXT = MaxLength(10_000)
 class InitiativeForm(Form):
     """What an initiative says of itself, in one language or both."""
 
-    name_en = Trimmed(
+    name_en = TrimmedField(
         _("Name in English"),
         [OneLanguage(_("Write a name, in English or in Norwegian.")), LINE],
     )
-    name_nb = Trimmed(_("Name in Norwegian"), [LINE])
-    summary_en = Trimmed(
+    name_nb = TrimmedField(_("Name in Norwegian"), [LINE])
+    summary_en = TrimmedField(
         _("In a sentence, in English"), [SUMMARY], description=_("What companies get from it.")
     )
-    summary_nb = Trimmed(_("In a sentence, in Norwegian"), [SUMMARY])
+    summary_nb = TrimmedField(_("In a sentence, in Norwegian"), [SUMMARY])
     text_en = MarkedText(
         _("More about it, in English"), [TEXT],
         description=_("**Bold**, - lists and [links](https://…) work."),
@@ -69,14 +76,14 @@ class NewInitiativeForm(InitiativeForm):
     key = NewKey()
 
 
-class EditInitiativeForm(Edited, InitiativeForm):
+class EditInitiativeForm(VersionedForm, InitiativeForm):
     """Edit an existing initiative."""
 
 
 class PartnerForm(BlankForm):
     """Who carries an initiative, and as what."""
 
-    name = Trimmed(
+    name = TrimmedField(
         _("Which organisation?"),
         [InputRequired(_("Write which organisation you mean.")), LINE],
         description=_("For one in the portal, its number or its exact listed name. Any other"
@@ -90,7 +97,7 @@ class ContractForm(BlankForm):
     """What was agreed with a partner, and until when."""
 
     key = NewKey()
-    title = Trimmed(
+    title = TrimmedField(
         _("What is it about?"),
         [InputRequired(_("Write what the contract is about.")), LINE],
     )
@@ -115,7 +122,7 @@ class ContractForm(BlankForm):
         )  # fmt: skip
 
 
-class EditContractForm(Edited, Form):
+class EditContractForm(VersionedForm, Form):
     """The same about a contract that there is, and whether it may end."""
 
     partner_id = SelectField(_("With whom?"), coerce=as_id)
@@ -161,7 +168,7 @@ class RoleForm(Form):
         _("What do they do?"), coerce=WordField(InitiativeRole), choices=choices(InitiativeRole),
         description=_("Both roles answer requests. Leaders also manage the initiative’s page."),
     )  # fmt: skip
-    title = Trimmed(_("Their title"), [LINE])
+    title = TrimmedField(_("Their title"), [LINE])
     listed = BooleanField(_("They have agreed to appear on the public page"))
 
 
@@ -179,7 +186,7 @@ class EditRoleForm(RoleForm):
 class ColleagueForm(BlankForm, RoleForm):
     """Whom to add, and what they do."""
 
-    email = Trimmed(
+    email = TrimmedField(
         _("E-mail"),
         [InputRequired(_("Write the address of their account.")), *ADDRESS],
         filters=[email_address],
@@ -226,7 +233,7 @@ class StoriesForm(Form):
         return form
 
 
-class EditStoriesForm(Edited, StoriesForm):
+class EditStoriesForm(VersionedForm, StoriesForm):
     """The same form with a version, to detect concurrent edits."""
 
 

@@ -20,12 +20,12 @@ from portal.platform import throttle
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.cluster import today
 from portal.platform.language import translate
-from portal.web.forms.fields import Between, DayField, MaxLength, NewKey, Prose, WholeField
-from portal.web.forms.form import BlankForm, Edited, Form, SeenVersion
+from portal.web.forms.fields import DayField, InRange, MaxLength, NewKey, Prose, WholeField
+from portal.web.forms.form import BlankForm, Form, SeenVersion, VersionedForm
 from portal.web.forms.words import WordField, choices
 
 TEXT = MaxLength(3000)
-SOME = Between(1, 1000)
+SOME = InRange(1, 1000)
 #: The rate limit: each request appears on the desks of those who answer.
 REQUESTS = "30 per 1 day"
 
@@ -193,14 +193,14 @@ class DeliverForm(Form):
             )  # fmt: skip
 
 
-class CorrectForm(Edited, DeliverForm):
+class CorrectForm(VersionedForm, DeliverForm):
     """The same about what was noted already, perhaps on the wrong request."""
 
     quantity = WholeField(
         _("How many did they get?"),
         [
             InputRequired(_("Write how many.")),
-            Between(0, 1000),
+            InRange(0, 1000),
         ],
         description=_("Write 0 if this was noted by mistake. Then it is still to be delivered."),
     )

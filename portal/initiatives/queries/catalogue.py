@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import func, select
 from sqlalchemy.orm import joinedload, selectinload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.core.wording import Sentence
 from portal.extensions import db
 from portal.initiatives import rules
@@ -70,13 +70,13 @@ def item(id: UUID, *, actor: Actor | None) -> CatalogueItem:
         joinedload(CatalogueItem.scheme),
         selectinload(CatalogueItem.tiers),
     )
-    return present(db.session.scalar(query.options(*whole)))
+    return require_found(db.session.scalar(query.options(*whole)))
 
 
 def own_organisation(id: UUID, *, actor: Actor) -> Organisation:
     """Find an organisation that somebody belongs to. Raises Missing."""
     own = Organisation.id.in_(actor.organisation_ids)
-    return present(db.session.scalar(select(Organisation).where(Organisation.id == id, own)))
+    return require_found(db.session.scalar(select(Organisation).where(Organisation.id == id, own)))
 
 
 def why_not(item: CatalogueItem, *, actor: Actor, now: datetime) -> Sentence | None:

@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import and_, case, select
 from sqlalchemy.orm import joinedload, selectinload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -53,7 +53,7 @@ def initiative(slug: str, *, actor: Actor | None) -> Initiative:
     with_all = query.options(
         team.joinedload(InitiativePerson.person), team.joinedload(InitiativePerson.organisation)
     )
-    return present(db.session.scalar(with_all))
+    return require_found(db.session.scalar(with_all))
 
 
 def initiative_to_move(slug: str, _move: str, *, actor: Actor) -> Initiative:
@@ -101,7 +101,7 @@ def partner(id: UUID, *, actor: Actor) -> InitiativePartner:
     """Find a partner with its initiative. Raises Missing."""
     query = InitiativePartner.visible_to(actor).where(InitiativePartner.id == id)
     whole = joinedload(InitiativePartner.initiative).selectinload(Initiative.team)
-    return present(db.session.scalar(query.options(whole)))
+    return require_found(db.session.scalar(query.options(whole)))
 
 
 def person(id: UUID, *, actor: Actor) -> InitiativePerson:
@@ -110,16 +110,16 @@ def person(id: UUID, *, actor: Actor) -> InitiativePerson:
         InitiativePerson.id == id, InitiativePerson.ended_at.is_(None)
     )
     whole = joinedload(InitiativePerson.initiative).selectinload(Initiative.team)
-    return present(db.session.scalar(query.options(whole)))
+    return require_found(db.session.scalar(query.options(whole)))
 
 
 def current_role(id: UUID, *, actor: Actor) -> InitiativePerson:
     """Find a role, or the one that has taken its place since. Raises Missing."""
-    row = present(db.session.get(InitiativePerson, id))
+    row = require_found(db.session.get(InitiativePerson, id))
     live = select(InitiativePerson.id).filter_by(
         initiative_id=row.initiative_id, person_id=row.person_id, ended_at=None
     )
-    return person(present(db.session.scalar(live)), actor=actor)
+    return person(require_found(db.session.scalar(live)), actor=actor)
 
 
 def contracts(initiative: Initiative, *, actor: Actor) -> Sequence[InitiativeContract]:
@@ -145,7 +145,7 @@ def contract(id: UUID, *, actor: Actor) -> InitiativeContract:
         partner.joinedload(InitiativePartner.initiative).selectinload(Initiative.team),
         partner.joinedload(InitiativePartner.organisation),
     )
-    return present(db.session.scalar(query.options(*whole)))
+    return require_found(db.session.scalar(query.options(*whole)))
 
 
 def may_see_contract(id: UUID, *, actor: Actor | None) -> bool:

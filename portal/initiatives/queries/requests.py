@@ -31,7 +31,7 @@ from portal.aid.queries.ledger import (
     programme_team,
     without_history,
 )
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.initiatives import policy, rules
 from portal.initiatives.audit_actions import HelpAction
@@ -126,7 +126,7 @@ def help_request(id: UUID, *, actor: Actor) -> HelpRequest:
         joinedload(HelpRequest.asked_by),
     )
     query = HelpRequest.visible_to(actor).where(HelpRequest.id == id)
-    return present(db.session.scalar(query.options(*whole)))
+    return require_found(db.session.scalar(query.options(*whole)))
 
 
 def same_request(
@@ -407,7 +407,7 @@ def select_requests_to_handle(actor: Actor, *, today: date, now: datetime) -> An
     blocked = and_(HelpRequest.state == HelpState.ASKED, is_aid(), unknown.c.company.is_not(None))
     query = request_lines(ASKED_OF_US, case((blocked, unknown.c.company)), actor=actor)
     query = query.outerjoin(unknown, unknown.c.asks == HelpRequest.organisation_id)
-    if not policy.office(actor):
+    if not policy.programme_staff(actor):
         return query.where(waits, mine)
     late = and_(HelpRequest.state == HelpState.ASKED, HelpRequest.due_on < today)
     manned = exists().where(

@@ -64,7 +64,7 @@ def add_item(
     initiative: Initiative | None, terms: ItemTerms, *, key: UUID, actor: Actor, now: datetime
 ) -> CatalogueItem:
     """Offer something, once under one key; without an initiative it is the office's."""
-    if not policy.leads(actor, initiative):
+    if not policy.leads_initiative(actor, initiative):
         raise NotAllowed
     if existing := db.session.get(CatalogueItem, key):
         return existing

@@ -111,7 +111,7 @@ def make_initiative(
     words: InitiativeWords, *, key: UUID, actor: Actor, now: datetime
 ) -> Initiative:
     """Begin an initiative that only its people and the programme team see, once under one key."""
-    if not policy.office(actor):
+    if not policy.programme_staff(actor):
         raise NotAllowed
     if existing := db.session.get(Initiative, key):
         return existing
@@ -151,13 +151,13 @@ def move_initiative(initiative: Initiative, move: str, *, actor: Actor, now: dat
         raise Refused(STILL_ASKED)
     if move == "revise" and request_queries.has_requests(initiative):
         raise Refused(ASKED_ALREADY)
-    about = audit.About(step=step)
+    about = audit.AuditContext(step=step)
     audit.record(AUDIT_ACTIONS[move], initiative, actor=actor, now=now, about=about)
 
 
 def discard_initiative(initiative: Initiative, *, actor: Actor, now: datetime) -> None:
     """Throw a draft away, with its partners, contracts, people and what it was to offer."""
-    if not policy.runs(actor, initiative):
+    if not policy.manages_initiative(actor, initiative):
         raise NotAllowed
     lock(initiative)
     if initiative.state is not InitiativeState.DRAFT:
@@ -214,7 +214,7 @@ def add_partner(
     db.session.add(row)
     continue_contracts(row, today=today(now=now))
     partner_name = ours.display_name if ours else name
-    about = audit.About(organisation_id=ours.id if ours else None, note=partner_name)
+    about = audit.AuditContext(organisation_id=ours.id if ours else None, note=partner_name)
     audit.record(InitiativeAction.PARTNER_JOINED, initiative, actor=actor, now=now, about=about)
     return row
 
@@ -266,7 +266,7 @@ def end_partner(partner: InitiativePartner, *, actor: Actor, now: datetime) -> N
         return
     partner.left_on = today(now=now)
     pass_contracts_on(partner, today=partner.left_on)
-    about = audit.About(organisation_id=partner.organisation_id, note=partner.display_name)
+    about = audit.AuditContext(organisation_id=partner.organisation_id, note=partner.display_name)
     audit.record(
         InitiativeAction.PARTNER_LEFT, partner.initiative, actor=actor, now=now, about=about
     )
@@ -280,7 +280,7 @@ def add_contract(
         return existing
     row = InitiativeContract(id=key, partner=partner, title=terms.title, created_at=now)
     write_contract(row, terms, actor=actor)
-    about = audit.About(note=terms.title, internal=True)
+    about = audit.AuditContext(note=terms.title, internal=True)
     action = InitiativeAction.CONTRACT_ADDED
     audit.record(action, partner.initiative, actor=actor, now=now, about=about)
     return row
@@ -303,7 +303,7 @@ def edit_contract(
     write_contract(contract, terms, actor=actor)
     if contract.partner.left_on:
         pass_contracts_on(contract.partner, today=today(now=now))
-    about = audit.About(note=terms.title, internal=True)
+    about = audit.AuditContext(note=terms.title, internal=True)
     audit.record(
         InitiativeAction.CONTRACT_EDITED, contract.partner.initiative, actor=actor, now=now,
         about=about,
@@ -321,7 +321,7 @@ def write_contract(contract: InitiativeContract, terms: ContractTerms, *, actor:
     db.session.flush()
     if terms.file:
         before = contract.file
-        contract.file = files.keep(
+        contract.file = files.store_upload(
             terms.file, owner_type=CONTRACTS, owner_id=contract.id, actor=actor
         )
         db.session.flush()

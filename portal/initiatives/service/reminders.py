@@ -61,7 +61,7 @@ def remind_of_answer(request: HelpRequest, *, now: datetime) -> None:
 def remind_of_end(contract: InitiativeContract, *, now: datetime) -> None:
     """Tell those who look after an initiative that a contract of it ends."""
     initiative = contract.partner.initiative
-    about = audit.About(note=contract.title, internal=True)
+    about = audit.AuditContext(note=contract.title, internal=True)
     action = InitiativeAction.CONTRACT_REMINDED
     audit.record(action, initiative, actor=PORTAL, now=now, about=about)
     people = queries.people_who_lead(initiative, now=now)

@@ -67,7 +67,7 @@ def ask(
 
     That is what comes under the same key, or from the same person with the same words.
     """
-    if not (policy.asks(actor, item) and actor.belongs_to(organisation.id)):
+    if not (policy.requests_help(actor, item) and actor.belongs_to(organisation.id)):
         raise NotAllowed
     company_row = select(Organisation.id).where(Organisation.id == organisation.id)
     db.session.execute(company_row.with_for_update(key_share=True))
@@ -161,7 +161,7 @@ def promise_aid(request: HelpRequest, *, offers: bool, actor: Actor, now: dateti
         raise Mistake("quantity" if about_many else "answer", refusal.reason) from refusal
 
 
-def take(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
+def accept_offer(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
     """Take what was offered, for the company; with aid, it has declared by then."""
     lock(request)
     if request.state is HelpState.OFFERED and (reason := missing_membership(request, now=now)):
@@ -174,7 +174,7 @@ def take(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
     mail.queue(*letters.to_team(request, letters.TAKEN, people))
 
 
-def question(request: HelpRequest, text: str, *, actor: Actor, now: datetime) -> None:
+def ask_company(request: HelpRequest, text: str, *, actor: Actor, now: datetime) -> None:
     """Ask the company something before there is an answer."""
     lock_unanswered(request)
     step = HELP.make("question", request, actor=actor, now=now)
@@ -274,7 +274,7 @@ def correct(
     actor: Actor, now: datetime,
 ) -> None:  # fmt: skip
     """Put right how much a company got, or that it got nothing yet; aid and benefit follow."""
-    if not policy.answers(actor, request):
+    if not policy.answers_request(actor, request):
         raise NotAllowed
     lock(request.item)
     lock(request)
@@ -380,7 +380,7 @@ def rate(
     request: HelpRequest, rating: int, *, version: int | None = None, actor: Actor, now: datetime
 ) -> None:
     """Say how good it was, from one to five. It can be said anew."""
-    if not policy.speaks(actor, request):
+    if not policy.is_of_requester(actor, request):
         raise NotAllowed
     lock(request)
     if request.state is not HelpState.DELIVERED:
@@ -431,5 +431,7 @@ def record(
 ) -> None:
     """Record what became of a request, in the timeline of the company as well."""
     db.session.flush()  # a new one has its organisation's id only then
-    about = audit.About(organisation_id=request.organisation_id, step=step, note=request.reason)
+    about = audit.AuditContext(
+        organisation_id=request.organisation_id, step=step, note=request.reason
+    )
     audit.record(action, request, actor=actor, now=now, about=about)

@@ -40,12 +40,12 @@ def index() -> ResponseReturnValue:
         "initiatives/index.html",
         groups=queries.by_giver(items),
         initiatives=initiative_queries.initiatives(actor=actor),
-        is_office=bool(actor and policy.office(actor)),
+        is_office=bool(actor and policy.programme_staff(actor)),
     )
 
 
 @bp.get("/catalogue/office")
-@signed_in(may=policy.office)
+@signed_in(may=policy.programme_staff)
 def office() -> ResponseReturnValue:
     """Show what the office offers itself, and what came of it year by year."""
     return render_template(
@@ -56,7 +56,7 @@ def office() -> ResponseReturnValue:
 
 
 @bp.get("/catalogue/office/file")
-@signed_in(may=policy.office)
+@signed_in(may=policy.programme_staff)
 def export_office_figures() -> Response:
     """Return what came of the office's own offers, year by year, as a file."""
     return download(request.args.get("kind", "csv"), "office", year_rows(figures.years(None)))
@@ -78,7 +78,7 @@ def item(item: CatalogueItem) -> ResponseReturnValue:
 
 
 @bp.route("/catalogue/<uuid:id>/ask", methods=["GET", "POST"])
-@allows(policy.asks, on=queries.item, form=AskForm)
+@allows(policy.requests_help, on=queries.item, form=AskForm)
 def ask(item: CatalogueItem, form: AskForm) -> ResponseReturnValue:
     """Ask for something."""
     if not form.accepted:
@@ -94,14 +94,14 @@ def ask(item: CatalogueItem, form: AskForm) -> ResponseReturnValue:
 
 
 @bp.route("/catalogue/new", methods=["GET", "POST"])
-@signed_in(may=policy.office, form=NewItemForm)
+@signed_in(may=policy.programme_staff, form=NewItemForm)
 def add_office_item(form: NewItemForm) -> ResponseReturnValue:
     """Offer something of the office's own."""
     return add(None, form)
 
 
 @bp.route("/<slug>/catalogue/new", methods=["GET", "POST"])
-@allows(policy.leads, on=initiative_queries.initiative, form=NewItemForm)
+@allows(policy.leads_initiative, on=initiative_queries.initiative, form=NewItemForm)
 def add_item(initiative: Initiative, form: NewItemForm) -> ResponseReturnValue:
     """Offer something of an initiative."""
     return add(initiative, form)

@@ -61,12 +61,12 @@ def initiative(initiative: Initiative) -> ResponseReturnValue:
         articles=queries.newest_articles(initiative, actor=actor, now=now),
         events=queries.nearest_events(initiative, actor=actor, now=now),
         employers=queries.named_employers(initiative, actor=actor),
-        may_lead=bool(actor and policy.leads(actor, initiative)),
+        may_lead=bool(actor and policy.leads_initiative(actor, initiative)),
     )
 
 
 @bp.route("/new", methods=["GET", "POST"])
-@signed_in(may=policy.office, form=NewInitiativeForm)
+@signed_in(may=policy.programme_staff, form=NewInitiativeForm)
 def make(form: NewInitiativeForm) -> ResponseReturnValue:
     """Begin an initiative."""
     if not form.accepted:
@@ -78,7 +78,7 @@ def make(form: NewInitiativeForm) -> ResponseReturnValue:
 
 
 @bp.get("/<slug>/manage")
-@allows(policy.leads, on=queries.initiative)
+@allows(policy.leads_initiative, on=queries.initiative)
 def manage(initiative: Initiative) -> ResponseReturnValue:
     """Show those who look after an initiative all that belongs to it, and what it did."""
     actor, day = current_actor(), today(now=request_time())
@@ -97,7 +97,7 @@ def manage(initiative: Initiative) -> ResponseReturnValue:
 
 
 @bp.get("/<slug>/figures.<any(csv, xlsx):kind>")
-@allows(policy.leads, on=queries.initiative_to_export)
+@allows(policy.leads_initiative, on=queries.initiative_to_export)
 def export_figures(initiative: Initiative) -> Response:
     """Return what an initiative did, year by year, as a file."""
     kind = (request.view_args or {})["kind"]
@@ -105,7 +105,7 @@ def export_figures(initiative: Initiative) -> Response:
 
 
 @bp.route("/<slug>/edit", methods=["GET", "POST"])
-@allows(policy.leads, on=queries.initiative, form=EditInitiativeForm)
+@allows(policy.leads_initiative, on=queries.initiative, form=EditInitiativeForm)
 def edit(initiative: Initiative, form: EditInitiativeForm) -> ResponseReturnValue:
     """Change what an initiative says of itself."""
     if not form.accepted:
@@ -122,7 +122,7 @@ def edit(initiative: Initiative, form: EditInitiativeForm) -> ResponseReturnValu
 
 
 @bp.post("/<slug>/<any(publish, revise, end, resume):move>")
-@allows(policy.runs, on=queries.initiative_to_move)
+@allows(policy.manages_initiative, on=queries.initiative_to_move)
 def move(initiative: Initiative) -> ResponseReturnValue:
     """Publish an initiative, take that back, end it, or let it go on."""
     name = (request.view_args or {})["move"]
@@ -132,7 +132,7 @@ def move(initiative: Initiative) -> ResponseReturnValue:
 
 
 @bp.post("/<slug>/discard")
-@allows(policy.runs, on=queries.initiative)
+@allows(policy.manages_initiative, on=queries.initiative)
 def discard(initiative: Initiative) -> ResponseReturnValue:
     """Throw a draft away that was begun by mistake."""
     service.discard_initiative(initiative, actor=current_actor(), now=request_time())
@@ -141,7 +141,7 @@ def discard(initiative: Initiative) -> ResponseReturnValue:
 
 
 @bp.route("/<slug>/partners/new", methods=["GET", "POST"])
-@allows(policy.leads, on=queries.initiative, form=PartnerForm)
+@allows(policy.leads_initiative, on=queries.initiative, form=PartnerForm)
 def add_partner(initiative: Initiative, form: PartnerForm) -> ResponseReturnValue:
     """Add a partner."""
     if not form.accepted:
@@ -191,7 +191,7 @@ def edit_contract(contract: InitiativeContract, form: EditContractForm) -> Respo
 
 
 @bp.route("/<slug>/people/new", methods=["GET", "POST"])
-@allows(policy.leads, on=queries.initiative, form=ColleagueForm)
+@allows(policy.leads_initiative, on=queries.initiative, form=ColleagueForm)
 def add_person(initiative: Initiative, form: ColleagueForm) -> ResponseReturnValue:
     """Let somebody work in an initiative."""
     if not form.accepted:
@@ -214,7 +214,7 @@ def change_person(person: InitiativePerson, form: EditRoleForm) -> ResponseRetur
     if (
         person.person_id == actor.id
         and role is not InitiativeRole.LEAD
-        and not policy.office(actor)
+        and not policy.programme_staff(actor)
     ):
         return redirect(url_for(".index"))
     return back_to(person.initiative)
@@ -227,13 +227,13 @@ def end_person(person: InitiativePerson) -> ResponseReturnValue:
     actor = current_actor()
     service.end_person(person, actor=actor, now=request_time())
     flash(_("Saved."))
-    if person.person_id == actor.id and not policy.office(actor):
+    if person.person_id == actor.id and not policy.programme_staff(actor):
         return redirect(url_for(".index"))
     return back_to(person.initiative)
 
 
 @bp.route("/<slug>/stories", methods=["GET", "POST"])
-@allows(policy.leads, on=queries.initiative, form=EditStoriesForm)
+@allows(policy.leads_initiative, on=queries.initiative, form=EditStoriesForm)
 def stories(initiative: Initiative, form: EditStoriesForm) -> ResponseReturnValue:
     """Choose which news and events stand on the page of an initiative."""
     if not form.accepted:

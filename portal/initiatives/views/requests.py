@@ -24,7 +24,7 @@ from portal.initiatives.views.blueprint import bp
 from portal.initiatives.workflow import HELP
 from portal.models import HelpRequest, HelpState
 from portal.platform.cluster import today
-from portal.platform.language import moment, nameless
+from portal.platform.language import erased_name, moment
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.flashes import flash_read_by
 from portal.web.forms.form import Form
@@ -66,7 +66,7 @@ def is_shut(help_request: HelpRequest, move: str, form: Form) -> bool:
 def render_request(help_request: HelpRequest, form: Form) -> tuple[str, int]:
     """Show a request, perhaps with what was wrong with what somebody sent on its page."""
     actor, now = current_actor(), request_time()
-    ours, day = policy.speaks(actor, help_request), today(now=now)
+    ours, day = policy.is_of_requester(actor, help_request), today(now=now)
     find_contact = queries.contact_about if ours else queries.company_contact
     offered = help_request.state is HelpState.OFFERED
     return form.page(
@@ -82,7 +82,7 @@ def render_request(help_request: HelpRequest, form: Form) -> tuple[str, int]:
         is_late=help_request.state is HelpState.ASKED and rules.is_late(help_request, day),
         unknown=None if ours else queries.unknown_aid(help_request, today=day),
         aid_ore=queries.aid_left(help_request),
-        keeps_aid=policy.office(actor),
+        keeps_aid=policy.programme_staff(actor),
         contact=find_contact(help_request, now=now),
     )
 
@@ -107,12 +107,12 @@ def describe_closure(help_request: HelpRequest) -> str:
         return str(_("%(company)s withdrew this request on %(when)s.", company=company, when=when))
     if last.actor_id == current_actor().id:
         return str(_("You have answered this already, on %(when)s.", when=when))
-    name = last.actor_name or nameless()
+    name = last.actor_name or erased_name()
     return str(_("%(name)s has answered this already, on %(when)s.", name=name, when=when))
 
 
 @bp.route("/requests/<uuid:id>/answer", methods=["GET", "POST"])
-@allows(policy.answers, on=queries.help_request, form=AnswerForm)
+@allows(policy.answers_request, on=queries.help_request, form=AnswerForm)
 def answer(help_request: HelpRequest, form: AnswerForm) -> ResponseReturnValue:
     """Say yes, no with a reason, or ask back."""
     if help_request.state is not HelpState.ASKED and not form.accepted:
@@ -123,7 +123,7 @@ def answer(help_request: HelpRequest, form: AnswerForm) -> ResponseReturnValue:
             help_request=help_request,
             messages=queries.messages(help_request),
             unknown=queries.unknown_aid(help_request, today=today(now=request_time())),
-            keeps_aid=policy.office(current_actor()),
+            keeps_aid=policy.programme_staff(current_actor()),
         )
     actor, now, text = current_actor(), request_time(), form.text.data or ""
     if form.answer.data is Answer.YES:
@@ -131,7 +131,7 @@ def answer(help_request: HelpRequest, form: AnswerForm) -> ResponseReturnValue:
     elif form.answer.data is Answer.NO:
         service.decline(help_request, text, actor=actor, now=now)
     else:
-        service.question(help_request, text, actor=actor, now=now)
+        service.ask_company(help_request, text, actor=actor, now=now)
     flash_told(help_request, _("They have your answer."))
     return back_to(help_request)
 
@@ -142,7 +142,7 @@ def flash_told(help_request: HelpRequest, text: str) -> None:
 
 
 @bp.route("/requests/<uuid:id>/call-off", methods=["GET", "POST"])
-@allows(policy.answers, on=queries.help_request, form=CallOffForm)
+@allows(policy.answers_request, on=queries.help_request, form=CallOffForm)
 def call_off(help_request: HelpRequest, form: CallOffForm) -> ResponseReturnValue:
     """Call off a request that was promised or questioned, and say why."""
     if is_shut(help_request, "call_off", form):
@@ -156,7 +156,7 @@ def call_off(help_request: HelpRequest, form: CallOffForm) -> ResponseReturnValu
 
 
 @bp.route("/requests/<uuid:id>/deliver", methods=["GET", "POST"])
-@allows(policy.answers, on=queries.help_request, form=DeliverForm)
+@allows(policy.answers_request, on=queries.help_request, form=DeliverForm)
 def deliver(help_request: HelpRequest, form: DeliverForm) -> ResponseReturnValue:
     """Note how much a company got."""
     if is_shut(help_request, "deliver", form):
@@ -172,7 +172,7 @@ def deliver(help_request: HelpRequest, form: DeliverForm) -> ResponseReturnValue
 
 
 @bp.route("/requests/<uuid:id>/correct", methods=["GET", "POST"])
-@allows(policy.answers, on=queries.help_request, form=CorrectForm)
+@allows(policy.answers_request, on=queries.help_request, form=CorrectForm)
 def correct(help_request: HelpRequest, form: CorrectForm) -> ResponseReturnValue:
     """Put right how much a company got."""
     if is_shut(help_request, "still_deliver", form):
@@ -189,7 +189,7 @@ def correct(help_request: HelpRequest, form: CorrectForm) -> ResponseReturnValue
 
 
 @bp.post("/requests/<uuid:id>/reply")
-@allows(policy.speaks, on=queries.help_request, form=ReplyForm)
+@allows(policy.is_of_requester, on=queries.help_request, form=ReplyForm)
 def reply(help_request: HelpRequest, form: ReplyForm) -> ResponseReturnValue:
     """Answer what was asked back."""
     if not form.accepted:
@@ -200,7 +200,7 @@ def reply(help_request: HelpRequest, form: ReplyForm) -> ResponseReturnValue:
 
 
 @bp.post("/requests/<uuid:id>/drop-question")
-@allows(policy.answers, on=queries.help_request, form=DropQuestionForm)
+@allows(policy.answers_request, on=queries.help_request, form=DropQuestionForm)
 def drop_question(help_request: HelpRequest, form: DropQuestionForm) -> ResponseReturnValue:
     """Take back a question, and go on to the answer."""
     if not form.accepted:
@@ -212,18 +212,18 @@ def drop_question(help_request: HelpRequest, form: DropQuestionForm) -> Response
 
 
 @bp.post("/requests/<uuid:id>/take")
-@allows(policy.binds, on=queries.help_request, form=TakeForm)
+@allows(policy.binds_requester, on=queries.help_request, form=TakeForm)
 def take(help_request: HelpRequest, form: TakeForm) -> ResponseReturnValue:
     """Take what was offered."""
     if not form.accepted:
         return render_request(help_request, form)
-    service.take(help_request, actor=current_actor(), now=request_time())
+    service.accept_offer(help_request, actor=current_actor(), now=request_time())
     flash(_("It is agreed. They get in touch with you."), "good")
     return back_to(help_request)
 
 
 @bp.post("/requests/<uuid:id>/withdraw")
-@allows(policy.speaks, on=queries.help_request)
+@allows(policy.is_of_requester, on=queries.help_request)
 def withdraw(help_request: HelpRequest) -> ResponseReturnValue:
     """Withdraw a request for the company."""
     service.withdraw(help_request, actor=current_actor(), now=request_time())
@@ -232,7 +232,7 @@ def withdraw(help_request: HelpRequest) -> ResponseReturnValue:
 
 
 @bp.post("/requests/<uuid:id>/rate")
-@allows(policy.speaks, on=queries.help_request, form=RateForm)
+@allows(policy.is_of_requester, on=queries.help_request, form=RateForm)
 def rate(help_request: HelpRequest, form: RateForm) -> ResponseReturnValue:
     """Say how good it was."""
     if not form.accepted:

@@ -72,7 +72,7 @@ ENTRIES = (
 def init_app(app: Flask) -> None:
     """Register audit actions, template filters and globals, and the page that asks for a proof."""
     for actions in (AddressAction, SignInAction, SecondFactorAction):
-        audit.learn(actions)
+        audit.register_actions(actions)
     app.add_template_filter(browser_name, "browser")
     app.add_template_filter(host_of, "host")
     app.add_template_filter(day_before)

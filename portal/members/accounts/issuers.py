@@ -84,9 +84,9 @@ class Attempt:
         """Begin to sign in at an issuer."""
         return cls(
             issuer=issuer.key,
-            state=tokens.fresh(),
-            nonce=tokens.fresh(),
-            verifier=tokens.fresh(),
+            state=tokens.new_secret(),
+            nonce=tokens.new_secret(),
+            verifier=tokens.new_secret(),
             at=now.timestamp(),
             person=person,
             after=after,

@@ -50,7 +50,7 @@ class StoredCredential(Protocol):
 
 
 @dataclass(frozen=True, kw_only=True)
-class Registration:
+class NewPasskey:
     """A passkey that a device made for us."""
 
     credential_id: str
@@ -211,7 +211,7 @@ def owner_id_of(answer: dict[str, Any]) -> UUID | None:
         raise InvalidCredential from None
 
 
-def verify_registration(answer: dict[str, Any], *, now: datetime) -> Registration:
+def verify_registration(answer: dict[str, Any], *, now: datetime) -> NewPasskey:
     """Check the passkey that a device made. Raises InvalidCredential."""
     import webauthn  # noqa: PLC0415 - as above
     from webauthn.helpers import exceptions, structs  # noqa: PLC0415 - as above
@@ -229,7 +229,7 @@ def verify_registration(answer: dict[str, Any], *, now: datetime) -> Registratio
         raise InvalidCredential from error
     consume_challenge(challenge)
     transports = answer["response"].get("transports")
-    return Registration(
+    return NewPasskey(
         credential_id=encode_bytes(new.credential_id),
         public_key=encode_bytes(new.credential_public_key),
         sign_count=new.sign_count,

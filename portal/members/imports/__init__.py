@@ -27,4 +27,4 @@ ENTRIES = (
 
 def init_app() -> None:
     """Register the audit actions."""
-    audit.learn(ImportAction)
+    audit.register_actions(ImportAction)

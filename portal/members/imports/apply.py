@@ -48,7 +48,7 @@ from portal.models import (
     Person,
 )
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.auth.who import actor_of
 
 #: So many rows are written at once: a person who saves something meanwhile waits a moment for them.
@@ -71,7 +71,7 @@ def write_batch(list_id: UUID, *, now: datetime) -> bool:
     if not waiting:
         step = IMPORT.make("finish", row, actor=PORTAL, now=now)
         row.finished_at = row.moved_at = now
-        about = About(step=step, note=row.name, details=dict(row.tallies))
+        about = AuditContext(step=step, note=row.name, details=dict(row.tallies))
         audit.record(ImportAction.FINISHED, row, actor=actor, now=now, about=about)
         return False
     row_values = read_rows(waiting, row, organisations_above(row, waiting))
@@ -171,11 +171,13 @@ def apply_organisation(
         follow_first_number(row, former_country=former_country)
     if plan.facts or plan.number:
         facts = {name: getattr(row, name) for name in organisations.Facts.__annotations__}
-        visibility = {name: getattr(row, name) for name in organisations.Shown.__annotations__}
+        visibility = {
+            name: getattr(row, name) for name in organisations.PublicVisibility.__annotations__
+        }
         organisations.edit_organisation(
             row,
             organisations.Facts(**facts | plan.facts),
-            shown=organisations.Shown(**visibility),
+            shown=organisations.PublicVisibility(**visibility),
             tags=row.tags,
             version=row.version,
             actor=actor,
@@ -189,12 +191,12 @@ def create_organisation(
 ) -> Organisation:
     """Register an organisation that staff vouch for, so that it is confirmed at once."""
     kind = number_kind(company.country) if company.number else NumberKind.NONE
-    registration = organisations.Registration(
+    registration = organisations.RegistryNumber(
         number_kind=kind, number=company.number, country=company.country
     )
     row = organisations.build_organisation(registration, organisations.Facts(**facts), now=now)
     row.confirmed_at, row.confirmed_by_id, row.listed = now, actor.id, listed
-    about = About(organisation_id=row.id, on_behalf_of_id=row.id)
+    about = AuditContext(organisation_id=row.id, on_behalf_of_id=row.id)
     audit.record(MemberAction.ORGANISATION_CREATED, row, actor=actor, now=now, about=about)
     return row
 

@@ -36,8 +36,8 @@ from portal.models import AffiliationRole, MemberImport, OrganisationKind, SizeC
 from portal.platform.cluster import tiers
 from portal.platform.language import NAMES, localized_text, translate
 from portal.platform.versions import short_hash
-from portal.web.forms.fields import DayField, FormKey, Label, Trimmed, WholeField
-from portal.web.forms.form import Edited, Form
+from portal.web.forms.fields import DayField, FormKey, Label, TrimmedField, WholeField
+from portal.web.forms.form import Form, VersionedForm
 from portal.web.forms.uploads import UploadField
 from portal.web.forms.words import choices
 
@@ -90,7 +90,7 @@ class ImportForm(Form):
                       " megabytes."),
         render_kw={"accept": ".csv,.txt,.xlsx,text/csv"},
     )  # fmt: skip
-    sheet = Trimmed(
+    sheet = TrimmedField(
         _("Sheet of the workbook"),
         description=_("Only if several sheets hold lists. Left empty, we read the longest."),
     )
@@ -351,5 +351,5 @@ def samples(row: MemberImport) -> list[list[str]]:
     return [cells_in_column(below, column)[:EXAMPLES] for column in range(len(row.headings))]
 
 
-class ConfirmForm(Edited, Form):
+class ConfirmForm(VersionedForm, Form):
     """Confirm the version of the preview that was on the screen."""

@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import Row, Select, String, case, cast, exists, false, func, literal, or_, select
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.members.desk_query import TaskQuery
 from portal.members.imports.reader.layout import ABOVE, NAMING, find_people_below
@@ -46,7 +46,7 @@ def member_import(id: UUID, *, actor: Actor) -> MemberImport:
     """Find a list that was uploaded."""
     rows = MemberImport.visible_to(actor).where(MemberImport.id == id)
     whose = (joinedload(MemberImport.uploaded_by), joinedload(MemberImport.first_confirmed_by))
-    return present(db.session.scalar(rows.options(*whose)))
+    return require_found(db.session.scalar(rows.options(*whose)))
 
 
 def imports(mark: str | None, *, actor: Actor) -> PageOfRows:

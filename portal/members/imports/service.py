@@ -19,7 +19,7 @@ from portal.members.imports.audit_actions import ImportAction
 from portal.members.imports.plan.preview import store_preview
 from portal.members.imports.plan.row_plan import Plan
 from portal.members.imports.plan.rows import FIRST, plan_rows
-from portal.members.imports.policy import imports as may_import
+from portal.members.imports.policy import manages_import as may_import
 from portal.members.imports.reader.company_register import look_up, mark_of
 from portal.members.imports.reader.layout import (
     cells_in_column,
@@ -45,7 +45,7 @@ from portal.models import (
 )
 from portal.platform import audit, jobs, mail
 from portal.platform.approvals import still_counts
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 from portal.platform.spreadsheets import MOST_COLUMNS, Rows, Table
@@ -103,7 +103,9 @@ def upload(table: Table, *, key: UUID | None = None, actor: Actor, now: datetime
         created_at=now,
     )
     db.session.add(row)
-    audit.record(ImportAction.UPLOADED, row, actor=actor, now=now, about=About(note=row.name))
+    audit.record(
+        ImportAction.UPLOADED, row, actor=actor, now=now, about=AuditContext(note=row.name)
+    )
     common = {"import_id": row.id, "created_at": now, "version": 1, "steps": [], "findings": []}
     lines = [common | {"number": number, "cells": list(cells)} for number, cells in table.rows]
     db.session.execute(insert(ImportRow), lines)
@@ -129,7 +131,7 @@ def move_header(
     row.header, row.headings, row.total = header, read_headings(rows, header), below
     row.columns, row.defaults = guess_columns(rows, header), {**row.defaults, **defaults}
     reset_progress(row, now=now)
-    audit.record(ImportAction.MATCHED, row, actor=actor, now=now, about=About(step=step))
+    audit.record(ImportAction.MATCHED, row, actor=actor, now=now, about=AuditContext(step=step))
 
 
 def reset_progress(row: MemberImport, *, now: datetime) -> None:
@@ -155,7 +157,7 @@ def match(
     jobs.enqueue(
         CHECK, {"list_id": str(row.id), "round": row.round}, key=f"{CHECK}:{row.id}:{row.round}"
     )
-    audit.record(ImportAction.MATCHED, row, actor=actor, now=now, about=About(step=step))
+    audit.record(ImportAction.MATCHED, row, actor=actor, now=now, about=AuditContext(step=step))
 
 
 def check(list_id: UUID, round: int, *, now: datetime) -> None:
@@ -264,7 +266,7 @@ def confirm(row: MemberImport, version: int | None, *, actor: Actor, now: dateti
     row.confirmed_by_id, row.confirmed_at = actor.id, now
     row.reached, row.handled, row.moved_at = row.header, 0, now
     enqueue_writing(row.id, 1)
-    audit.record(ImportAction.CONFIRMED, row, actor=actor, now=now, about=About(step=step))
+    audit.record(ImportAction.CONFIRMED, row, actor=actor, now=now, about=AuditContext(step=step))
     return True
 
 
@@ -274,7 +276,9 @@ def confirm_first(row: MemberImport, *, actor: Actor, now: datetime) -> None:
     row.first_confirmed_by_id, row.moved_at = actor.id, now
     staff = people_who_work_on(StaffRole.MEMBERSHIP, but=actor.id, now=now)
     mail.queue(*mails.to_confirm(row, actor.name, staff))
-    audit.record(ImportAction.FIRST_CONFIRMED, row, actor=actor, now=now, about=About(step=step))
+    audit.record(
+        ImportAction.FIRST_CONFIRMED, row, actor=actor, now=now, about=AuditContext(step=step)
+    )
 
 
 def enqueue_writing(list_id: UUID, part: int) -> None:
@@ -287,7 +291,7 @@ def discard(row: MemberImport, *, actor: Actor, now: datetime) -> None:
     step = IMPORT.make("discard", row, actor=actor, now=now)
     row.moved_at = now
     forget_rows(row)
-    audit.record(ImportAction.DISCARDED, row, actor=actor, now=now, about=About(step=step))
+    audit.record(ImportAction.DISCARDED, row, actor=actor, now=now, about=AuditContext(step=step))
 
 
 def forget_rows(row: MemberImport) -> None:
@@ -331,6 +335,6 @@ def invite_batch(actor_id: UUID, *, now: datetime) -> bool:
         organisation, person.invited_at = queries.organisation_of(person), now
         token = issue_extra_token(person, TokenPurpose.RESET, valid=INVITATION_VALID, now=now)
         mail.queue(mails.choose_password(person, organisation, token))
-        about = About(organisation_id=organisation.id, note=person.name)
+        about = AuditContext(organisation_id=organisation.id, note=person.name)
         audit.record(ImportAction.PERSON_INVITED, person, actor=actor, now=now, about=about)
     return bool(people)

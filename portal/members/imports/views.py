@@ -44,7 +44,7 @@ def new_import(form: ImportForm) -> ResponseReturnValue:
 
 
 @bp.route("/admin/imports/<uuid:id>/columns", methods=["GET", "POST"])
-@allows(policy.imports, on=queries.member_import, form=ColumnsForm)
+@allows(policy.manages_import, on=queries.member_import, form=ColumnsForm)
 def import_columns(row: MemberImport, form: ColumnsForm) -> ResponseReturnValue:
     """Match the columns, and have the list checked."""
     if not form.accepted:
@@ -76,7 +76,7 @@ def member_import(row: MemberImport, form: ConfirmForm) -> ResponseReturnValue:
     show = request.args.get("show", "")
     page = queries.rows(row, show, request.args.get("mark"))
     first, now = row.first_confirmed_by, request_time()
-    counts = still_counts(row.first_confirmed_by_id, policy.imports, row, now=now)
+    counts = still_counts(row.first_confirmed_by_id, policy.manages_import, row, now=now)
     return render_template(
         "members/import.html",
         row=row,
@@ -91,7 +91,7 @@ def member_import(row: MemberImport, form: ConfirmForm) -> ResponseReturnValue:
 
 
 @bp.post("/admin/imports/<uuid:id>/confirm")
-@allows(policy.imports, on=queries.member_import, form=ConfirmForm, fresh=True)
+@allows(policy.manages_import, on=queries.member_import, form=ConfirmForm, fresh=True)
 def confirm_import(row: MemberImport, form: ConfirmForm) -> ResponseReturnValue:
     """Have a list written as its preview says."""
     if not form.accepted:
@@ -105,7 +105,7 @@ def confirm_import(row: MemberImport, form: ConfirmForm) -> ResponseReturnValue:
 
 
 @bp.post("/admin/imports/<uuid:id>/discard")
-@allows(policy.imports, on=queries.member_import, form=Form)
+@allows(policy.manages_import, on=queries.member_import, form=Form)
 def discard_import(row: MemberImport, form: Form) -> ResponseReturnValue:
     """Throw a list away before it is written."""
     service.discard(row, actor=current_actor(), now=request_time())

@@ -132,7 +132,7 @@ ENTRIES = (
 def init_app(app: Flask) -> None:
     """Register audit actions, template filters for amounts, and the panels about benefits."""
     for actions in (AgreementAction, MembershipAction, MembershipApplicationAction):
-        audit.learn(actions)
+        audit.register_actions(actions)
     indicators.init_app()
     app.add_template_filter(money.amount, "amount")
     app.add_template_filter(money.vat, "vat")

@@ -30,7 +30,7 @@ def records_use(actor: Actor, membership: Membership) -> bool:
     return policy.membership_staff(actor) and not actor.is_own(membership.organisation_id)
 
 
-def takes_back(actor: Actor, use: BenefitUse) -> bool:
+def reverses_use(actor: Actor, use: BenefitUse) -> bool:
     """Membership staff, but not for an organisation of their own."""
     return records_use(actor, use.membership)
 
@@ -130,7 +130,7 @@ def changes_invoices(actor: Actor, membership: Membership) -> bool:
     return actor.represents(membership.organisation_id) or changes_membership(actor, membership)
 
 
-def resigns(actor: Actor, membership: Membership) -> bool:
+def gives_notice(actor: Actor, membership: Membership) -> bool:
     """Whoever may bind the organisation, and membership staff on behalf of any but their own."""
     return actor.represents(membership.organisation_id) or changes_membership(actor, membership)
 

@@ -120,7 +120,7 @@ def select_open_answers(person: Person) -> Select[WrittenAnswer]:
     )
 
 
-def unite(survivor: Person, duplicate: Person) -> None:
+def unite_interests(survivor: Person, duplicate: Person) -> None:
     """Leave one recusal where both have one; of two conflicts the stricter counts."""
     items = select(Recusal.item_id).filter_by(person_id=survivor.id)
     twice = (Recusal.person_id == duplicate.id, Recusal.item_id.in_(items))

@@ -6,7 +6,7 @@ from uuid import UUID
 from sqlalchemy import Select, exists, or_, select
 from sqlalchemy.orm import aliased
 
-from portal.members.merges import interests, voices
+from portal.members.merges import consultations, interests
 from portal.models import (
     ACTIVE_STATES,
     Assessment,
@@ -41,7 +41,7 @@ from portal.models.members.merges import Mergeable
 
 def of_people(survivor: Person, duplicate: Person, *, now: datetime) -> dict[str, Select[object]]:
     """Return the rows that a merge of accounts concerns, by the key of their sentence."""
-    answered = voices.select_answered(survivor, now=now)
+    answered = consultations.select_answered(survivor, now=now)
     return {
         "own_seats_end": select_seats(now=now).filter_by(person_id=duplicate.id),
         "mentor_stops": select(Mentor.id).filter_by(person_id=duplicate.id, ended_on=None),
@@ -54,7 +54,7 @@ def of_people(survivor: Person, duplicate: Person, *, now: datetime) -> dict[str
         ),
         "resolutions_open": select_opened_resolutions(survivor, duplicate, now=now),
         "drafts_deleted": select_drafts(survivor, duplicate, now=now),
-        "answered_twice": voices.select_answered(duplicate, now=now).where(
+        "answered_twice": consultations.select_answered(duplicate, now=now).where(
             ConsultationResponse.consultation_id.in_(answered)
         ),
         "expert_stays": select_assessments(duplicate),
@@ -101,7 +101,7 @@ def select_answers_for(organisation: Organisation, *, now: datetime) -> Select[U
 
 def select_drafts(survivor: Mergeable, duplicate: Mergeable, *, now: datetime) -> Select[UUID]:
     """Select the responses that are removed, and in which somebody has written."""
-    lapsing = voices.select_lapsing(survivor, duplicate, now=now)
+    lapsing = consultations.select_lapsing(survivor, duplicate, now=now)
     return lapsing.where(ConsultationResponse.saved_at.is_not(None))
 
 

@@ -6,8 +6,8 @@ from datetime import datetime
 from portal.core.wording import N_, Sentence
 from portal.models import Organisation, Person
 from portal.platform import mail
+from portal.platform.invitees import lead_without_inviting
 from portal.platform.mail import Letter
-from portal.platform.newcomers import lead_without_inviting
 
 WHY = Sentence(N_("You get this e-mail because you have an account here."))
 BELONGED = Sentence(N_("You get this e-mail because you belonged to this organisation."))

@@ -12,7 +12,7 @@ from portal.core import clock
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.members.merges import cohorts, reference_rules, roles, voices, votes
+from portal.members.merges import cohorts, consultations, reference_rules, roles, votes
 from portal.members.merges.mails import organisations_merged
 from portal.members.merges.memberships import lasts_until, latest_memberships, unite_memberships
 from portal.members.organisations.service import identity_proposals, successions
@@ -145,7 +145,7 @@ def absorb(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now
     unite_partners(survivor, duplicate)
     if reopens_aid_history(survivor, duplicate):
         db.session.execute(delete(AidHistory).where(AidHistory.organisation_id == survivor.id))
-    voices.drop_unsent(survivor, duplicate, now=now)
+    consultations.drop_unsent(survivor, duplicate, now=now)
     votes.lapse_second_votes(survivor, duplicate, now=now)
     drop_shorter_extensions(survivor, duplicate)
     move_rows(survivor, duplicate)

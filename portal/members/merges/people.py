@@ -8,7 +8,7 @@ from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.service import staff_roles
-from portal.members.merges import interests, mails, reference_rules, roles, voices
+from portal.members.merges import consultations, interests, mails, reference_rules, roles
 from portal.members.merges.workflow import PERSON_MERGED
 from portal.members.organisations.service import successions
 from portal.models import (
@@ -27,7 +27,7 @@ from portal.models import (
     SuccessionState,
 )
 from portal.models.members.privacy import PrivacyState
-from portal.models.members.visibility import DEFAULTS, narrower
+from portal.models.members.visibility import DEFAULTS, narrower_reach
 from portal.platform import mail, personal_data, signals
 from portal.platform.auth.sessions import end_sessions
 from portal.platform.organisations import MERGE_REASON
@@ -70,8 +70,8 @@ def merge(survivor: Person, duplicate: Person, *, actor: Actor, now: datetime) -
     )
     doubles = (Succession.person_id == duplicate.id, Succession.organisation_id.in_(asked_of_both))
     successions.cancel_successions(*doubles, actor=actor, now=now)
-    interests.unite(survivor, duplicate)
-    voices.drop_unsent(survivor, duplicate, now=now)
+    interests.unite_interests(survivor, duplicate)
+    consultations.drop_unsent(survivor, duplicate, now=now)
     reference_rules.apply_rules(survivor, duplicate, stay=interests.rows_that_stay(survivor))
     if duplicate.state is not PersonState.CLOSED:
         PERSON_MERGED.make("merge", duplicate, actor=actor, now=now)
@@ -116,5 +116,5 @@ def narrow_visibility(survivor: Person, duplicate: Person, *, now: datetime) -> 
     row = ours or PersonVisibility(person_id=survivor.id, created_at=now)
     for field in Field:
         reaches = (getattr(each, field.value, DEFAULTS[field]) for each in (ours, theirs))
-        setattr(row, field.value, narrower(*reaches))
+        setattr(row, field.value, narrower_reach(*reaches))
     db.session.add(row)

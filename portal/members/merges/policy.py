@@ -14,7 +14,7 @@ def proposes_organisation(actor: Actor, organisation: Organisation) -> bool:
     return membership_staff(actor) and not actor.is_own(organisation.id)
 
 
-def concerns(actor: Actor, row: MergeRecord) -> bool:
+def is_party(actor: Actor, row: MergeRecord) -> bool:
     """Whoever is one of the two, or belongs to one of them."""
     organisations = (row.kept_organisation_id, row.lost_organisation_id)
     people = (row.kept_person_id, row.lost_person_id)
@@ -23,19 +23,19 @@ def concerns(actor: Actor, row: MergeRecord) -> bool:
 
 def may_propose(actor: Actor, row: MergeRecord) -> bool:
     """Membership staff whom it does not concern."""
-    return membership_staff(actor) and not concerns(actor, row)
+    return membership_staff(actor) and not is_party(actor, row)
 
 
-def approves(actor: Actor, row: MergeRecord) -> bool:
+def approves_merge(actor: Actor, row: MergeRecord) -> bool:
     """A second member of the membership staff whom it does not concern."""
     return may_propose(actor, row) and actor.id != row.proposed_by_id
 
 
-def declines(actor: Actor, row: MergeRecord) -> bool:
+def declines_merge(actor: Actor, row: MergeRecord) -> bool:
     """A second member of the membership staff."""
     return membership_staff(actor) and actor.id != row.proposed_by_id
 
 
-def withdraws(actor: Actor, row: MergeRecord) -> bool:
+def withdraws_merge(actor: Actor, row: MergeRecord) -> bool:
     """Whoever proposed it."""
     return actor.id == row.proposed_by_id and membership_staff(actor)

@@ -6,7 +6,7 @@ from uuid import UUID
 from sqlalchemy import Select, or_, select
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.members.organisations.queries.staff_organisations import is_called
 from portal.models import (
@@ -38,7 +38,7 @@ def select_merges(*, actor: Actor) -> Select[MergeRecord]:
 
 def merge(id: UUID, *, actor: Actor) -> MergeRecord:
     """Find a merge."""
-    return present(db.session.scalar(select_merges(actor=actor).where(MergeRecord.id == id)))
+    return require_found(db.session.scalar(select_merges(actor=actor).where(MergeRecord.id == id)))
 
 
 def merges(mark: str | None, *, actor: Actor) -> PageOfRows:

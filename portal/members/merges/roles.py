@@ -51,7 +51,7 @@ def end_roles(survivor: Mergeable, duplicate: Mergeable, *, actor: Actor, now: d
         own = affiliations.live_affiliation(person.id, organisation_id)
         covered = organisation_id == survivor.id or (own and row.role in COVERS[own.role])
         with tasks_kept(row, by=person) if own else nullcontext():
-            affiliations.part(
+            affiliations.leave_organisation(
                 row,
                 actor=actor,
                 now=now,

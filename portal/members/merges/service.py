@@ -5,7 +5,7 @@ from uuid import UUID
 
 from sqlalchemy import or_, select
 
-from portal.core.errors import Mistake, NotAllowed, Refused, present
+from portal.core.errors import Mistake, NotAllowed, Refused, require_found
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.policy import administrator
@@ -20,7 +20,7 @@ from portal.models import Actor, Affiliation, MergeRecord, MergeState, Organisat
 from portal.models.members.merges import Mergeable
 from portal.platform import audit
 from portal.platform.approvals import still_counts
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.locks import lock_account
 
 SAME = Sentence(N_("This is the same one. Choose the other."))
@@ -48,7 +48,7 @@ def propose(survivor: T, duplicate: T, reason: str, *, actor: Actor, now: dateti
     check(survivor, duplicate)
     row.counted = preview_merge(survivor, duplicate, now=now)
     db.session.add(row)
-    about = About(internal=True, details={"kept": str(survivor.id)})
+    about = AuditContext(internal=True, details={"kept": str(survivor.id)})
     audit.record(MemberAction.MERGE_PROPOSED, row, actor=actor, now=now, about=about)
     return row
 
@@ -82,7 +82,8 @@ def count_anew(row: MergeRecord, *, now: datetime) -> bool:
     if row.kept_person and row.lost_person:
         counted = preview_merge(row.kept_person, row.lost_person, now=now)
     else:
-        survivor, duplicate = present(row.kept_organisation), present(row.lost_organisation)
+        survivor = require_found(row.kept_organisation)
+        duplicate = require_found(row.lost_organisation)
         counted = preview_merge(survivor, duplicate, now=now)
     if counted["clashes"] == row.counted.get("clashes", []):
         return False
@@ -100,7 +101,7 @@ def approve(row: MergeRecord, *, actor: Actor, now: datetime) -> bool:
 
     Where whoever proposed it may not do so any more, whoever agrees proposes it anew.
     """
-    if policy.concerns(actor, row):
+    if policy.is_party(actor, row):
         raise NotAllowed(YOURS)
     survivor, duplicate = row.kept, row.lost
     if row.of_people:
@@ -127,7 +128,7 @@ def propose_anew(row: MergeRecord, *, actor: Actor, now: datetime) -> None:
     """Propose what somebody proposed who may not do so any more."""
     step = MERGE.make("propose_anew", row, actor=actor, now=now)
     row.proposed_by_id = actor.id
-    about = About(organisation_id=row.kept_organisation_id, step=step, internal=True)
+    about = AuditContext(organisation_id=row.kept_organisation_id, step=step, internal=True)
     audit.record(MemberAction.MERGE_PROPOSED, row, actor=actor, now=now, about=about)
 
 
@@ -153,7 +154,9 @@ def answer(
     """End a proposal in one way, and write down who did, and when."""
     step = MERGE.make(move, row, actor=actor, now=now)
     row.answer, row.answered_at, row.answered_by_id = note, now, actor.id
-    about = About(organisation_id=row.kept_organisation_id, step=step, note=note, internal=True)
+    about = AuditContext(
+        organisation_id=row.kept_organisation_id, step=step, note=note, internal=True
+    )
     audit.record(action, row, actor=actor, now=now, about=about)
 
 

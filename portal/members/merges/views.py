@@ -4,7 +4,7 @@ from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.members.accounts import policy as accounts_policy
 from portal.members.accounts.approval_messages import first_approval_message
 from portal.members.accounts.queries import people
@@ -35,7 +35,7 @@ def merge_person(person: Person, form: MergePersonForm) -> ResponseReturnValue:
     """Propose that an account becomes a part of another of the same person."""
     if not form.accepted:
         return form.page("members/merges/merge_person.html", person=person)
-    return propose_merge(present(form.survivor()), person, form.reason.data or "")
+    return propose_merge(require_found(form.survivor()), person, form.reason.data or "")
 
 
 @bp.route("/organisations/<slug>/merge", methods=["GET", "POST"])
@@ -46,7 +46,7 @@ def merge_organisation(
     """Propose that an organisation becomes a part of another that it is."""
     if not form.accepted:
         return form.page("members/merges/merge_organisation.html", organisation=organisation)
-    return propose_merge(present(form.survivor()), organisation, form.reason.data or "")
+    return propose_merge(require_found(form.survivor()), organisation, form.reason.data or "")
 
 
 def propose_merge(survivor: T, duplicate: T, reason: str) -> ResponseReturnValue:
@@ -81,7 +81,7 @@ def show_merge(row: MergeRecord, form: KeepApartForm) -> ResponseReturnValue:
 
 
 @bp.post("/admin/merges/<uuid:id>/approve")
-@allows(policy.approves, on=queries.merge, form=Form, fresh=True)
+@allows(policy.approves_merge, on=queries.merge, form=Form, fresh=True)
 def approve_merge(row: MergeRecord, form: Form) -> ResponseReturnValue:
     """Bring the two together."""
     seen_version = request.form.get("version", type=int)
@@ -95,7 +95,7 @@ def approve_merge(row: MergeRecord, form: Form) -> ResponseReturnValue:
 
 
 @bp.post("/admin/merges/<uuid:id>/decline")
-@allows(policy.declines, on=queries.merge, form=KeepApartForm)
+@allows(policy.declines_merge, on=queries.merge, form=KeepApartForm)
 def decline_merge(row: MergeRecord, form: KeepApartForm) -> ResponseReturnValue:
     """Keep the two apart."""
     if not form.accepted:
@@ -106,7 +106,7 @@ def decline_merge(row: MergeRecord, form: KeepApartForm) -> ResponseReturnValue:
 
 
 @bp.post("/admin/merges/<uuid:id>/withdraw")
-@allows(policy.withdraws, on=queries.merge, form=Form)
+@allows(policy.withdraws_merge, on=queries.merge, form=Form)
 def withdraw_merge(row: MergeRecord, form: Form) -> ResponseReturnValue:
     """Take the proposal back."""
     service.withdraw(row, actor=current_actor(), now=request_time())

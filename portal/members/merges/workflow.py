@@ -12,28 +12,28 @@ MERGE: Workflow[MergeRecord, Actor] = Workflow(
         label=N_("Propose it, in the place of somebody who may not any more"),
         sources=(MergeState.PROPOSED,),
         target=MergeState.PROPOSED,
-        may=policy.approves,
+        may=policy.approves_merge,
     ),
     Move(
         name="approve",
         label=N_("Bring them together"),
         sources=(MergeState.PROPOSED,),
         target=MergeState.DONE,
-        may=policy.approves,
+        may=policy.approves_merge,
     ),
     Move(
         name="decline",
         label=N_("Keep them apart"),
         sources=(MergeState.PROPOSED,),
         target=MergeState.DECLINED,
-        may=policy.declines,
+        may=policy.declines_merge,
     ),
     Move(
         name="withdraw",
         label=N_("Take it back"),
         sources=(MergeState.PROPOSED,),
         target=MergeState.WITHDRAWN,
-        may=policy.withdraws,
+        may=policy.withdraws_merge,
     ),
 )
 

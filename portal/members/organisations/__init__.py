@@ -72,8 +72,8 @@ ENTRIES = (
 
 def init_app() -> None:
     """Register audit actions, and the search for successors of people who are blocked."""
-    audit.learn(DomainAction)
-    audit.learn(ContactAction)
+    audit.register_actions(DomainAction)
+    audit.register_actions(ContactAction)
     hook_into(staff_roles.PERSON_BLOCKED, successions.on_blocked)
     hook_into(staff_roles.PERSON_UNBLOCKED, successions.on_unblocked)
     hook_into(addresses.PERSON_REACHABLE, successions.on_reachable)

@@ -35,7 +35,7 @@ ENTRIES = (
 
 def init_app() -> None:
     """Register audit actions, where personal data is, who opens a copy, and texts to accept."""
-    audit.learn(PrivacyAction)
+    audit.register_actions(PrivacyAction)
     registry.init_app()
     files.OWNERS["personal_export"] = owns_copy
     hook_into(sign_in.DETOURS, own_data.what_is_new)

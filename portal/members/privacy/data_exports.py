@@ -123,7 +123,7 @@ def enclose_rows(
 ) -> None:
     """Put one kind of data into a copy, where there is any."""
     with transaction(writing=False):
-        rows: Rows = [readable(row) for row in holding.rows(whose, *merged)]
+        rows: Rows = [row_as_json(row) for row in holding.rows(whose, *merged)]
         if not rows:
             return
         archive.writestr(f"{holding.key}.json", json.dumps(rows, indent=2, ensure_ascii=False))
@@ -131,12 +131,12 @@ def enclose_rows(
         archive.writestr(f"{holding.key}.csv", as_csv([list(rows[0]), *cells]))
 
 
-def readable(row: Mapping[str, object]) -> dict[str, object]:
+def row_as_json(row: Mapping[str, object]) -> dict[str, object]:
     """Return a row as JSON takes it."""
-    return {name: plain(value) for name, value in row.items()}
+    return {name: value_as_json(value) for name, value in row.items()}
 
 
-def plain(value: object) -> object:
+def value_as_json(value: object) -> object:
     """Return a value as JSON takes it."""
     if isinstance(value, datetime | date):
         return value.isoformat()
@@ -195,7 +195,9 @@ def finish_export(id: UUID, content: bytes) -> None:
         if row is None or row.state is not ExportState.WAITING:
             jobs.enqueue(files.DISCARD, {"key": upload.key})
             return
-        stored_file = files.keep(upload, owner_type="personal_export", owner_id=row.id, actor=None)
+        stored_file = files.store_upload(
+            upload, owner_type="personal_export", owner_id=row.id, actor=None
+        )
         with db.session.no_autoflush:  # the row meets its constraints only with its file
             COPY.make("finish", row, actor=PORTAL, now=now)
             row.file_id, row.ready_at, row.expires_at = stored_file.id, now, now + RETENTION

@@ -38,7 +38,7 @@ from portal.models import (
 from portal.models.base import Moment
 from portal.platform import audit, jobs, mail, personal_data, signals
 from portal.platform.approvals import still_counts
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.auth.sessions import end_sessions
 from portal.platform.locks import lock_account
 from portal.platform.personal_data import DataSubject
@@ -77,10 +77,10 @@ def erase(row: PrivacyRequest, answer: str, *, actor: Actor, now: datetime) -> b
     """
     if row.kind is not PrivacyKind.ERASE:
         raise Refused(NOT_ASKED)
-    if not policy.finishes(actor, row):
+    if not policy.finishes_request(actor, row):
         raise NotAllowed
     waits = row.state is PrivacyState.CHECKED
-    if waits and not still_counts(row.checked_by_id, policy.handles, row, now=now):
+    if waits and not still_counts(row.checked_by_id, policy.handles_request, row, now=now):
         check_anew(row, actor=actor, now=now)
         return False
     lock_account(row.person_id)
@@ -93,7 +93,9 @@ def erase(row: PrivacyRequest, answer: str, *, actor: Actor, now: datetime) -> b
     close(row, "finish", "", actor=actor, now=now)  # the answer is in the letter alone
     wipe(person, goodbye=goodbye, actor=actor, now=now)
     details = {"request": str(row.id)}
-    audit.record(PrivacyAction.ERASED, person, actor=actor, now=now, about=About(details=details))
+    audit.record(
+        PrivacyAction.ERASED, person, actor=actor, now=now, about=AuditContext(details=details)
+    )
     return True
 
 

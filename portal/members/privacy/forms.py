@@ -15,8 +15,8 @@ from portal.members.privacy.retention.rules import RULES
 from portal.models import PrivacyKind
 from portal.platform import language
 from portal.platform.auth.who import request_time
-from portal.web.forms.fields import Between, DayField, WholeField
-from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.fields import DayField, InRange, WholeField
+from portal.web.forms.form import BlankForm, Form, VersionedForm
 from portal.web.forms.words import WordField, choices
 
 #: What people ask for themselves, in their own words.
@@ -160,14 +160,14 @@ class CountForm(Form):
         return form
 
 
-class PeriodsForm(Edited, Form):
+class PeriodsForm(VersionedForm, Form):
     """For how many years notes and figures are kept."""
 
     note_years = WholeField(
         _("Years to keep notes"),
         [
             InputRequired(_("Write a number of years.")),
-            Between(2, 30),
+            InRange(2, 30),
         ],
         description=_(
             "Notes of talks and of times with mentors. At least 2: the label counts the talks of"
@@ -178,7 +178,7 @@ class PeriodsForm(Edited, Form):
         _("Years to keep figures"),
         [
             InputRequired(_("Write a number of years.")),
-            Between(7, 30),
+            InRange(7, 30),
         ],
         description=_(
             "Companies’ figures, and the lists in reports to funders. At least 7, and six more"

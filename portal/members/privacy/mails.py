@@ -14,8 +14,8 @@ from portal.models import (
     PrivacyState,
 )
 from portal.platform import mail
+from portal.platform.invitees import LetterButton, lead_without_inviting
 from portal.platform.mail import Letter
-from portal.platform.newcomers import LetterButton, lead_without_inviting
 from portal.platform.personal_data import DataCategory
 
 OWN = "/account/privacy"

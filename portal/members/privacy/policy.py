@@ -14,28 +14,28 @@ from portal.models import (
 )
 
 
-def handles(actor: Actor, request: PrivacyRequest) -> bool:
+def handles_request(actor: Actor, request: PrivacyRequest) -> bool:
     """Staff who look after membership, for anybody but themselves."""
     return membership_staff(actor) and request.person_id != actor.id
 
 
-def finishes(actor: Actor, request: PrivacyRequest) -> bool:
+def finishes_request(actor: Actor, request: PrivacyRequest) -> bool:
     """Those who handle requests; to erase, another of them than the one who checked who asks."""
     second = actor.id != request.checked_by_id
-    return handles(actor, request) and (second or request.kind is not PrivacyKind.ERASE)
+    return handles_request(actor, request) and (second or request.kind is not PrivacyKind.ERASE)
 
 
-def withdraws(actor: Actor, request: PrivacyRequest) -> bool:
+def withdraws_request(actor: Actor, request: PrivacyRequest) -> bool:
     """The person whose data it is about."""
     return request.person_id == actor.id
 
 
-def strikes(actor: Actor, request: PrivacyRequest) -> bool:
+def strikes_out_request(actor: Actor, request: PrivacyRequest) -> bool:
     """Those who handle requests, where staff wrote it down."""
-    return handles(actor, request) and request.asked_by_id != request.person_id
+    return handles_request(actor, request) and request.asked_by_id != request.person_id
 
 
-def closes(actor: Actor, person: Person) -> bool:
+def closes_account(actor: Actor, person: Person) -> bool:
     """The portal, when nobody answered; else staff who look after membership, not themselves."""
     return actor is PORTAL or (membership_staff(actor) and person.id != actor.id)
 
@@ -50,11 +50,11 @@ def sets_periods(actor: Actor, _cluster: Cluster) -> bool:
     return administrator(actor)
 
 
-def clears(actor: Actor, _run: RetentionRun) -> bool:
+def runs_retention(actor: Actor, _run: RetentionRun) -> bool:
     """Administrators of the portal."""
     return actor is PORTAL or administrator(actor)
 
 
-def announces(actor: Actor, _text: PageRevision) -> bool:
+def announces_revision(actor: Actor, _text: PageRevision) -> bool:
     """Administrators of the portal."""
     return administrator(actor)

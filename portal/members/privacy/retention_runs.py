@@ -15,7 +15,7 @@ from portal.members.privacy.rules import outdated_count
 from portal.members.privacy.workflow import CLEARING
 from portal.models import PORTAL, Actor, RetentionRun, RunState
 from portal.platform import audit, cluster, jobs
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 
 CLEAR = "members.clear"
 NOTHING = Sentence(N_("Choose at least one kind."))
@@ -52,9 +52,9 @@ def create_run(rules: Sequence[str], *, actor: Actor, now: datetime) -> Retentio
     return row
 
 
-def run_audit_context(row: RetentionRun) -> About:
+def run_audit_context(row: RetentionRun) -> AuditContext:
     """Return the audit context of a run: how many rows by which rule."""
-    return About(details={"tallies": row.tallies}, internal=True)
+    return AuditContext(details={"tallies": row.tallies}, internal=True)
 
 
 def start(row: RetentionRun, *, actor: Actor, now: datetime) -> None:
@@ -73,7 +73,7 @@ def clear_next_batch(id: UUID, *, now: datetime) -> bool:
         return False
     # due as of the start, so that a run has an end
     moment = row.started_at or now
-    cluster.forget()  # the command clears batch after batch in one context
+    cluster.forget_profile()  # the command clears batch after batch in one context
     keys = row.rules
     if outdated_count(row, now=now):
         keys = []

@@ -16,7 +16,7 @@ from portal.members.privacy.queries import requests
 from portal.members.privacy.workflow import REQUEST
 from portal.models import Actor, Person, PrivacyKind, PrivacyRequest
 from portal.platform import audit, cluster, mail, personal_data
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.language import translate
 
 UNDER_WAY = Sentence(N_("This was asked already, and is under way."))
@@ -115,7 +115,7 @@ def record(
 ) -> None:
     """Write down what was done with a request; what it says stays out of the audit."""
     details = {"kind": row.kind.value}
-    audit.record(action, row, actor=actor, now=now, about=About(step=step, details=details))
+    audit.record(action, row, actor=actor, now=now, about=AuditContext(step=step, details=details))
 
 
 def check(row: PrivacyRequest, how: str, *, actor: Actor, now: datetime) -> None:
@@ -157,7 +157,7 @@ def why_closed(row: PrivacyRequest, step: str, *, actor: Actor, now: datetime) -
 
 def extend(row: PrivacyRequest, reason: str, *, actor: Actor, now: datetime) -> None:
     """Take two months more, and say why."""
-    if not policy.handles(actor, row):
+    if not policy.handles_request(actor, row):
         raise NotAllowed
     if why_not := why_closed(row, "extend", actor=actor, now=now):
         raise Refused(why_not)

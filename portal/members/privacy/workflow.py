@@ -23,42 +23,42 @@ REQUEST: Workflow[PrivacyRequest, Actor] = Workflow(
         label=N_("I have checked who asks"),
         sources=(PrivacyState.RECEIVED,),
         target=PrivacyState.CHECKED,
-        may=policy.handles,
+        may=policy.handles_request,
     ),
     Move(
         name="check_anew",
         label=N_("Have it checked once more who asks"),
         sources=(PrivacyState.CHECKED,),
         target=PrivacyState.RECEIVED,
-        may=policy.finishes,
+        may=policy.finishes_request,
     ),
     Move(
         name="finish",
         label=N_("It is done"),
         sources=(PrivacyState.CHECKED,),
         target=PrivacyState.DONE,
-        may=policy.finishes,
+        may=policy.finishes_request,
     ),
     Move(
         name="refuse",
         label=N_("Refuse"),
         sources=UNDER_WAY,
         target=PrivacyState.REFUSED,
-        may=policy.handles,
+        may=policy.handles_request,
     ),
     Move(
         name="withdraw",
         label=N_("Take it back"),
         sources=UNDER_WAY,
         target=PrivacyState.WITHDRAWN,
-        may=policy.withdraws,
+        may=policy.withdraws_request,
     ),
     Move(
         name="strike",
         label=N_("Written down by mistake"),
         sources=UNDER_WAY,
         target=PrivacyState.WITHDRAWN,
-        may=policy.strikes,
+        may=policy.strikes_out_request,
     ),
 )
 
@@ -68,7 +68,7 @@ PERSON: Workflow[Person, Actor] = Workflow(
         label=N_("Close the account for good"),
         sources=(PersonState.ACTIVE, PersonState.BLOCKED),
         target=PersonState.CLOSED,
-        may=policy.closes,
+        may=policy.closes_account,
     ),
 )
 
@@ -95,7 +95,7 @@ CLEARING: Workflow[RetentionRun, Actor] = Workflow(
         label=N_("Clear it"),
         sources=(RunState.COUNTED,),
         target=RunState.RUNNING,
-        may=policy.clears,
+        may=policy.runs_retention,
         unless=rules.outdated_count,
     ),
     Move(
@@ -103,6 +103,6 @@ CLEARING: Workflow[RetentionRun, Actor] = Workflow(
         label=N_("Finish"),
         sources=(RunState.RUNNING,),
         target=RunState.DONE,
-        may=policy.clears,
+        may=policy.runs_retention,
     ),
 )

@@ -2,13 +2,17 @@
 
 from portal.members.accounts.service.accounts import (
     Account,
-    Profile,
     ask_to_verify,
     change_password,
     change_profile,
 )
+from portal.members.accounts.service.accounts import (
+    AccountDetails as Profile,
+)
 from portal.members.accounts.service.sessions import (
-    Entered,
+    NewSession as Entered,
+)
+from portal.members.accounts.service.sessions import (
     Proof,
     Visitor,
     act_for,
@@ -72,11 +76,15 @@ from portal.members.organisations.service.join_requests import (
 )
 from portal.members.organisations.service.organisations import (
     Facts,
-    Registration,
-    Shown,
     confirm,
     create_organisation,
     edit_organisation,
+)
+from portal.members.organisations.service.organisations import (
+    PublicVisibility as Shown,
+)
+from portal.members.organisations.service.organisations import (
+    RegistryNumber as Registration,
 )
 
 __all__ = [

@@ -100,7 +100,7 @@ COLUMNS: Mapping[Field, InstrumentedAttribute[str]] = {
 }
 
 
-def lets(field: Field, *, viewer: Viewer) -> ColumnElement[bool]:
+def is_shown_to(field: Field, *, viewer: Viewer) -> ColumnElement[bool]:
     """Return what is true of a person whose detail this viewer sees.
 
     The statement joins `PersonVisibility` from the outside. Every surface goes through here.
@@ -118,7 +118,7 @@ def may_see_detail(field: Field, chosen: Reach | None, *, viewer: Viewer) -> boo
 
 def visible_column(field: Field, *, viewer: Viewer) -> ColumnElement[str | None]:
     """Return a detail as a column: nothing where this viewer may not see it."""
-    return case((lets(field, viewer=viewer), COLUMNS[field]), else_=null())
+    return case((is_shown_to(field, viewer=viewer), COLUMNS[field]), else_=null())
 
 
 def counted_as(organisation_id: UUID | None, *, actor: Actor | None, member: bool) -> Viewer:
@@ -137,6 +137,6 @@ def counted_as(organisation_id: UUID | None, *, actor: Actor | None, member: boo
     return Viewer.MEMBER if member else Viewer.PUBLIC
 
 
-def narrower(one: Reach, other: Reach) -> Reach:
+def narrower_reach(one: Reach, other: Reach) -> Reach:
     """Return the choice that shows less."""
     return min(one, other, key=list(Reach).index)

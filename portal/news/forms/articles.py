@@ -14,8 +14,8 @@ from portal.news.service.articles import Text, text_values
 from portal.platform import language, throttle
 from portal.platform.auth.who import current_actor
 from portal.platform.language import NAMES, translate_sentence
-from portal.web.forms.fields import MarkedText, MaxLength, NewKey, Prose, Trimmed
-from portal.web.forms.form import Edited, Form, earlier_version
+from portal.web.forms.fields import MarkedText, MaxLength, NewKey, Prose, TrimmedField
+from portal.web.forms.form import Form, VersionedForm, earlier_version
 from portal.web.forms.uploads import PictureField
 
 MARKS = _(
@@ -30,7 +30,7 @@ LANGUAGES = [SelectChoice(key, name) for key, name in NAMES.items()]
 class TextFields(Form):
     """The text and picture of an article; `preview` shows it without saving."""
 
-    title = Trimmed(
+    title = TrimmedField(
         _("Title"),
         [
             DataRequired(_("Write a title.")),
@@ -53,14 +53,14 @@ class TextFields(Form):
                       " last: a preview does not keep it."),
     )  # fmt: skip
     unpictured = BooleanField(_("Take the present picture away"))
-    alternative = Trimmed(
+    alternative = TrimmedField(
         _("What the picture shows"),
         description=_("Needed with a picture, unless it is decoration. Read aloud to people who do"
                       " not see it."),
         validators=[MaxLength(300)],
     )  # fmt: skip
     decorative = BooleanField(_("The picture is only decoration and says nothing"))
-    credit = Trimmed(
+    credit = TrimmedField(
         _("Credit"),
         description=_("Who took the picture, as it should stand beside it."),
         validators=[MaxLength(140)],
@@ -78,7 +78,7 @@ class TextFields(Form):
         if self.credit.raw_data and self.credit.data:
             raise StopValidation(str(_("Choose the picture again, or empty its credit.")))
 
-    def validate_alternative(self, field: Trimmed) -> None:
+    def validate_alternative(self, field: TrimmedField) -> None:
         """Require words for a picture, or that it needs none."""
         stays = self.pictured and not self.unpictured.data
         if not (stays or self.picture.data):
@@ -118,7 +118,7 @@ class WrittenText(TextFields):
         return form
 
 
-class TextForm(Edited, WrittenText):
+class TextForm(VersionedForm, WrittenText):
     """Another version of an article."""
 
     @classmethod

@@ -16,8 +16,8 @@ from portal.news.queries import articles as queries
 from portal.news.service.articles import Details
 from portal.platform import cluster, language
 from portal.platform.auth.who import request_time
-from portal.web.forms.fields import MaxLength, Prose, Trimmed
-from portal.web.forms.form import BlankForm, Edited, EditedVersion, Form
+from portal.web.forms.fields import MaxLength, Prose, TrimmedField
+from portal.web.forms.form import BlankForm, EditedVersion, Form, VersionedForm
 from portal.web.forms.times import ZonedField, ZonedForm
 from portal.web.forms.words import WordField, choices
 
@@ -27,7 +27,7 @@ MOST_RELATED = 25
 class DetailsFields(Form):
     """The details of an article: slug, audience, tags and organisations."""
 
-    slug = Trimmed(
+    slug = TrimmedField(
         _("Address"),
         description=_("Small letters, digits and hyphens. The old address leads here for good."),
         validators=[
@@ -36,7 +36,7 @@ class DetailsFields(Form):
         ],
     )
     language = SelectField(_("Language"), choices=LANGUAGES)
-    byline = Trimmed(
+    byline = TrimmedField(
         _("Written by"),
         description=_("As it stands below the title. Leave it empty for no name."),
         validators=[MaxLength(140)],
@@ -146,7 +146,7 @@ def find_organisations(names: list[str]) -> list[Organisation]:
     return list(by_id.values())
 
 
-class DetailsForm(Edited, DetailsFields):
+class DetailsForm(VersionedForm, DetailsFields):
     """The same, remembering which version was on the screen."""
 
 
@@ -211,11 +211,11 @@ class ReturnForm(BlankForm):
     )
 
 
-class ArchiveForm(Edited, Form):
+class ArchiveForm(VersionedForm, Form):
     """That an article is put away as it stood when the page was opened."""
 
 
-class DeclineForm(Edited, BlankForm):
+class DeclineForm(VersionedForm, BlankForm):
     """Why a proposal becomes no article."""
 
     reason = Prose(

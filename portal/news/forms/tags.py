@@ -13,8 +13,8 @@ from portal.models import Tag
 from portal.news.queries import tags as queries
 from portal.news.service.tags import Labels
 from portal.platform import language
-from portal.web.forms.fields import MaxLength, Trimmed
-from portal.web.forms.form import Edited, Form
+from portal.web.forms.fields import MaxLength, TrimmedField
+from portal.web.forms.form import Form, VersionedForm
 
 SHORT = MaxLength(60)
 
@@ -22,10 +22,10 @@ SHORT = MaxLength(60)
 class NewTagForm(Form):
     """What a tag is called in both languages."""
 
-    label_en = Trimmed(
+    label_en = TrimmedField(
         _("Name in English"), validators=[DataRequired(_("Write the name in English.")), SHORT]
     )
-    label_nb = Trimmed(
+    label_nb = TrimmedField(
         _("Name in Norwegian"), validators=[DataRequired(_("Write the name in Norwegian.")), SHORT]
     )
 
@@ -34,7 +34,7 @@ class NewTagForm(Form):
         return Labels(label_en=self.label_en.data or "", label_nb=self.label_nb.data or "")
 
 
-class TagForm(Edited, NewTagForm):
+class TagForm(VersionedForm, NewTagForm):
     """Edit an existing tag."""
 
 

@@ -10,7 +10,7 @@ from sqlalchemy import ColumnElement, Row, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, joinedload, selectinload
 
 from portal.core.alphabet import organisation_key
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -105,7 +105,7 @@ def article(id: UUID, *, actor: Actor) -> Article:
             selectinload(Article.organisations),
         )
     )
-    return present(db.session.scalar(query))
+    return require_found(db.session.scalar(query))
 
 
 def proposal(id: UUID, *, actor: Actor) -> Article:
@@ -115,7 +115,7 @@ def proposal(id: UUID, *, actor: Actor) -> Article:
         .where(Article.id == id, Article.proposed_for_id.is_not(None))
         .options(joinedload(Article.author), joinedload(Article.proposed_for))
     )
-    return present(db.session.scalar(query))
+    return require_found(db.session.scalar(query))
 
 
 def newest_version(article: Article) -> ArticleRevision:
@@ -128,13 +128,13 @@ def version(article: Article, number: int) -> ArticleRevision:
     query = select(ArticleRevision).where(
         ArticleRevision.article_id == article.id, ArticleRevision.number == number
     )
-    return present(db.session.scalar(query))
+    return require_found(db.session.scalar(query))
 
 
 def version_of_proposer(article: Article) -> ArticleRevision:
     """Return what its proposer or a representative wrote last, whatever the editors made of it."""
     theirs = select(ArticleRevision).where(is_proposers(article.id))
-    return present(db.session.scalar(theirs))
+    return require_found(db.session.scalar(theirs))
 
 
 def is_proposers(article_id: UUID | InstrumentedAttribute[UUID]) -> ColumnElement[bool]:
@@ -155,7 +155,7 @@ def revision(id: UUID, number: int, *, actor: Actor) -> ArticleRevision:
         ArticleRevision.article_id == id, ArticleRevision.number == number
     )
     query = query.options(joinedload(ArticleRevision.article))
-    return present(db.session.scalar(query))
+    return require_found(db.session.scalar(query))
 
 
 def previous_version(revision: ArticleRevision) -> ArticleRevision | None:
@@ -208,7 +208,7 @@ def own_organisation(id: UUID, *, actor: Actor) -> Organisation:
     query = Organisation.visible_to(actor).where(
         Organisation.id == id, Organisation.id.in_(actor.organisation_ids)
     )
-    return present(db.session.scalar(query))
+    return require_found(db.session.scalar(query))
 
 
 def tags(keys: Sequence[str] | None = None) -> Sequence[Tag]:

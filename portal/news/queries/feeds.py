@@ -4,7 +4,7 @@ from datetime import datetime
 
 from sqlalchemy import select
 
-from portal.core.errors import Missing, present
+from portal.core.errors import Missing, require_found
 from portal.extensions import db
 from portal.models import Actor, NewsFeed, Person, PersonState
 from portal.platform import tokens
@@ -18,7 +18,7 @@ def own_feed(*, actor: Actor) -> NewsFeed | None:
 
 def existing_feed(*, actor: Actor) -> NewsFeed:
     """Find the feed of the person who is asking. Raises Missing while they have none."""
-    return present(own_feed(actor=actor))
+    return require_found(own_feed(actor=actor))
 
 
 def reader(token: str, *, now: datetime) -> Actor:
@@ -27,7 +27,9 @@ def reader(token: str, *, now: datetime) -> Actor:
     Raises Missing for a secret that opens nothing, or no longer.
     """
     query = select(Person).join(NewsFeed, NewsFeed.person_id == Person.id)
-    person = present(db.session.scalar(query.where(NewsFeed.token_hash == tokens.digest(token))))
+    person = require_found(
+        db.session.scalar(query.where(NewsFeed.token_hash == tokens.digest(token)))
+    )
     if person.state is not PersonState.ACTIVE or person.verified_at is None:
         raise Missing
     return actor_of(person, now=now)

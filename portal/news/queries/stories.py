@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import Row, Select, func, select
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -141,7 +141,7 @@ def story(slug: str, *, actor: Actor | None) -> ResultRow | Teaser | MovedStory:
         return Teaser(*teaser)
     former = select(Article.slug).join(ArticleSlug, ArticleSlug.article_id == Article.id)
     moved = former.where(ArticleSlug.slug == slug, Article.is_out(now=now))
-    return MovedStory(present(db.session.scalar(moved)))
+    return MovedStory(require_found(db.session.scalar(moved)))
 
 
 def tags_of(*ids: UUID) -> Mapping[UUID, Sequence[Row[UUID, str, str, str]]]:
@@ -175,7 +175,7 @@ def tag(key: str, *, actor: Actor | None) -> Subject:
     row = db.session.scalar(select(Tag).where(Tag.key == key))
     if row is None:
         former = select(Tag).join(FormerTag, FormerTag.tag_id == Tag.id)
-        row = present(db.session.scalar(former.where(FormerTag.key == key)))
+        row = require_found(db.session.scalar(former.where(FormerTag.key == key)))
     labels = {"label_en": row.label_en, "label_nb": row.label_nb}
     return Subject(kind=TAGGED, id=row.id, key=row.key, **labels)
 
@@ -187,7 +187,7 @@ def member(slug: str, *, actor: Actor | None) -> Subject:
     surviving_id = func.coalesce(Organisation.merged_into_id, Organisation.id)
     meant = select(surviving_id).where(Organisation.slug == slug).correlate(None).scalar_subquery()
     query = select(Organisation).where(Organisation.id == meant, *is_public)
-    member = present(db.session.scalar(query))
+    member = require_found(db.session.scalar(query))
     name = member.display_name
     return Subject(kind=ABOUT, id=member.id, key=member.slug, label_en=name, label_nb=name)
 

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from sqlalchemy import ScalarSelect, Table, select
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import Actor, FormerTag, Tag, article_tag, organisation_tag
 from portal.platform.paging import Order, PageOfRows, page, select_count
@@ -34,7 +34,7 @@ def count_uses(link: Table) -> ScalarSelect[int]:
 
 def tag(id: UUID, *, actor: Actor) -> Tag:
     """Find a tag. Raises Missing otherwise."""
-    return present(db.session.get(Tag, id))
+    return require_found(db.session.get(Tag, id))
 
 
 def other_tags(tag: Tag) -> Sequence[Tag]:

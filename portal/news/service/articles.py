@@ -27,7 +27,7 @@ from portal.news import rules
 from portal.news.audit_actions import NewsAction
 from portal.news.queries import articles as queries
 from portal.platform import audit, files
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.files import Upload
 from portal.platform.versions import require_version
 
@@ -116,7 +116,9 @@ def write(article: Article, text: Text, *, actor: Actor, now: datetime) -> Artic
     db.session.flush()
     picture_id = None if text.unpictured or before is None else before.picture_id
     if text.picture:
-        picture_id = files.keep(text.picture, owner_type=PICTURES, owner_id=id, actor=actor).id
+        picture_id = files.store_upload(
+            text.picture, owner_type=PICTURES, owner_id=id, actor=actor
+        ).id
     pictured = picture_id is not None
     revision = ArticleRevision(
         id=id,
@@ -150,7 +152,7 @@ def edit_text(
     if address_follows_title(article, newest.title):  # or it would tell the first title
         article.slug = address_for(text.title, own_id=article.id)
     revision = write(article, text, actor=actor, now=now)
-    about = About(details={"number": revision.number})
+    about = AuditContext(details={"number": revision.number})
     audit.record(NewsAction.WRITTEN, article, actor=actor, now=now, about=about)
     return revision
 

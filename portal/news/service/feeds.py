@@ -11,7 +11,7 @@ from portal.platform import audit, tokens
 
 def renew_feed(*, actor: Actor, now: datetime) -> str:
     """Give somebody's feed a new secret and return it; the old one opens nothing any more."""
-    token = tokens.fresh()
+    token = tokens.new_secret()
     feed = queries.own_feed(actor=actor)
     if feed is None:
         feed = NewsFeed(person_id=actor.id)

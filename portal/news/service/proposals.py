@@ -20,7 +20,7 @@ from portal.news.service.articles import (
 )
 from portal.news.workflow import ARTICLE
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.versions import require_version
 
 
@@ -52,7 +52,7 @@ def propose(
         actor=actor,
         now=now,
     )
-    about = About(organisation_id=organisation.id, details={"title": text.title})
+    about = AuditContext(organisation_id=organisation.id, details={"title": text.title})
     audit.record(NewsAction.PROPOSED, article, actor=actor, now=now, about=about)
     arguments = {"organisation": organisation.display_name}
     readers = (each for each in queries.editors(now=now) if each.id != actor.id)
@@ -68,12 +68,12 @@ def edit_proposal(
 ) -> None:
     """Change what was proposed, until an editor has answered."""
     require_version(article, version, theirs=text_values(queries.newest_version(article)))
-    if not policy.speaks_for(actor, article):
+    if not policy.speaks_for_proposal(actor, article):
         raise NotAllowed
     require_unanswered(article)
     article.slug = address_for(text.title, own_id=article.id)  # or it would tell the first title
     write(article, text, actor=actor, now=now)
-    about = About(organisation_id=article.proposed_for_id, details={"title": text.title})
+    about = AuditContext(organisation_id=article.proposed_for_id, details={"title": text.title})
     audit.record(NewsAction.PROPOSAL_EDITED, article, actor=actor, now=now, about=about)
 
 
@@ -93,11 +93,11 @@ def withdraw(article: Article, *, actor: Actor, now: datetime) -> None:
     audit.record(NewsAction.WITHDRAWN, article, actor=actor, now=now, about=about)
 
 
-def audit_context(article: Article, *, step: Step, note: str = "") -> About:
+def audit_context(article: Article, *, step: Step, note: str = "") -> AuditContext:
     """Return the audit context that names a proposal in its organisation's timeline."""
     title = queries.newest_version(article).title
     of = article.proposed_for_id
-    return About(organisation_id=of, step=step, note=note, details={"title": title})
+    return AuditContext(organisation_id=of, step=step, note=note, details={"title": title})
 
 
 def take_up(article: Article, *, actor: Actor, now: datetime) -> None:

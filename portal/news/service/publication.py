@@ -12,7 +12,7 @@ from portal.news.queries import articles as queries
 from portal.news.service.articles import note_change, remember_address
 from portal.news.workflow import ARTICLE
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.versions import require_version
 
 WRITTEN_MEANWHILE = Sentence(
@@ -28,14 +28,14 @@ def submit(article: Article, *, actor: Actor, now: datetime) -> None:
     require_complete(article)
     step = ARTICLE.make("submit", article, actor=actor, now=now)
     article.edited_at = now
-    audit.record(NewsAction.SUBMITTED, article, actor=actor, now=now, about=About(step=step))
+    audit.record(NewsAction.SUBMITTED, article, actor=actor, now=now, about=AuditContext(step=step))
 
 
 def send_back(article: Article, *, note: str = "", actor: Actor, now: datetime) -> None:
     """Ask for changes before an article is published."""
     step = ARTICLE.make("return", article, actor=actor, now=now)
     article.edited_at = now
-    about = About(step=step, note=note, internal=True)
+    about = AuditContext(step=step, note=note, internal=True)
     audit.record(NewsAction.RETURNED, article, actor=actor, now=now, about=about)
 
 
@@ -71,21 +71,23 @@ def publish(
         mail.queue(*mails.to_proposers(article, letter, now=now))
 
 
-def audit_context(article: Article, step: Step) -> About:
+def audit_context(article: Article, step: Step) -> AuditContext:
     """Let the timeline of whoever proposed an article tell what became of it, in their words.
 
     What the editors call it is theirs until it is out.
     """
     if article.proposed_for_id is None:
-        return About(step=step)
+        return AuditContext(step=step)
     title = queries.version_of_proposer(article).title
-    return About(organisation_id=article.proposed_for_id, step=step, details={"title": title})
+    return AuditContext(
+        organisation_id=article.proposed_for_id, step=step, details={"title": title}
+    )
 
 
 def require_complete(article: Article) -> None:
     """Refuse an article whose newest version lacks something, and say what first."""
     text = queries.newest_version(article)
-    if lacking := rules.lacks(text, pictured=text.picture_id is not None):
+    if lacking := rules.publishing_obstacles(text, pictured=text.picture_id is not None):
         raise Refused(lacking[0])
 
 
@@ -123,7 +125,7 @@ def publish_version(
     if not small and rules.is_out(article, now=now):
         article.updated_at = now
     note_change(article, was_public=False, now=now)
-    about = About(details={"number": article.number})
+    about = AuditContext(details={"number": article.number})
     audit.record(NewsAction.REVISED, article, actor=actor, now=now, about=about)
 
 
@@ -135,7 +137,9 @@ def call_back(article: Article, *, actor: Actor, now: datetime) -> None:
         letters = mails.to_proposers(article, letter, now=now)
     step = ARTICLE.make("call_back", article, actor=actor, now=now)
     unpublish(article, now=now)
-    audit.record(NewsAction.CALLED_BACK, article, actor=actor, now=now, about=About(step=step))
+    audit.record(
+        NewsAction.CALLED_BACK, article, actor=actor, now=now, about=AuditContext(step=step)
+    )
     mail.queue(*letters)
 
 
@@ -152,7 +156,7 @@ def archive(article: Article, *, version: int | None = None, actor: Actor, now: 
         require_version(article, version, theirs={})
     article.edited_at = now
     note_change(article, was_public=was_public, now=now)
-    audit.record(NewsAction.ARCHIVED, article, actor=actor, now=now, about=About(step=step))
+    audit.record(NewsAction.ARCHIVED, article, actor=actor, now=now, about=AuditContext(step=step))
     if waits:
         letter = mails.put_away(article, queries.version_of_proposer(article).title)
         mail.queue(*mails.to_proposers(article, letter, now=now))
@@ -166,7 +170,7 @@ def restore(article: Article, *, actor: Actor, now: datetime) -> None:
     remember_address(article, now=now)
     step = ARTICLE.make("restore", article, actor=actor, now=now)
     unpublish(article, now=now)
-    audit.record(NewsAction.RESTORED, article, actor=actor, now=now, about=About(step=step))
+    audit.record(NewsAction.RESTORED, article, actor=actor, now=now, about=AuditContext(step=step))
 
 
 def unpublish(article: Article, *, now: datetime) -> None:

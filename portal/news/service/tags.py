@@ -28,7 +28,7 @@ from portal.news import policy
 from portal.news.audit_actions import NewsAction
 from portal.news.queries import tags as queries
 from portal.platform import audit, jobs
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.versions import require_version
 
 #: The job that lets the search find what has a tag by its new name.
@@ -84,7 +84,7 @@ def merge_tags(tag: Tag, into_id: UUID, *, actor: Actor, now: datetime) -> Tag:
     db.session.execute(leads.values(tag_id=into.id))
     db.session.add(FormerTag(key=tag.key, tag_id=into.id, created_at=now))
     db.session.flush()
-    about = About(details=audit.in_both("part", Bilingual.of(tag, "label")))
+    about = AuditContext(details=audit.in_both("part", Bilingual.of(tag, "label")))
     db.session.delete(tag)
     note_change(into, now=now)
     audit.record(NewsAction.TAGS_MERGED, into, actor=actor, now=now, about=about)
@@ -124,6 +124,6 @@ def require_new_name(labels: Labels, *, but: UUID | None = None) -> None:
         raise Mistake("label_en" if same else "label_nb", THERE)
 
 
-def audit_context(tag: Tag) -> About:
+def audit_context(tag: Tag) -> AuditContext:
     """Return the audit context that names a tag."""
-    return About(details=audit.in_both("title", Bilingual.of(tag, "label")))
+    return AuditContext(details=audit.in_both("title", Bilingual.of(tag, "label")))

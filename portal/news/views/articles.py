@@ -49,7 +49,7 @@ def make_article(form: NewArticleForm) -> ResponseReturnValue:
 
 
 @bp.get("/manage/<uuid:id>")
-@allows(policy.edits, on=queries.article)
+@allows(policy.edits_article, on=queries.article)
 def article(article: Article) -> ResponseReturnValue:
     """Show editors an article as it stands, and what can be done with it."""
     actor, now, newest = current_actor(), request_time(), queries.newest_version(article)
@@ -58,7 +58,7 @@ def article(article: Article) -> ResponseReturnValue:
         article=article,
         newest=newest,
         phase=rules.phase(article, now=now),
-        lacking=rules.lacks(newest, pictured=newest.picture_id is not None),
+        lacking=rules.publishing_obstacles(newest, pictured=newest.picture_id is not None),
         editable=rules.why_closed(article) is None,
         moves={move.name for move in ARTICLE.open_to(article, actor=actor)},
         history=audit.timeline(article, request.args.get("mark"), internal=True, most=20),
@@ -66,7 +66,7 @@ def article(article: Article) -> ResponseReturnValue:
 
 
 @bp.route("/manage/<uuid:id>/text", methods=["GET", "POST"])
-@allows(policy.edits, on=queries.article, form=TextForm)
+@allows(policy.edits_article, on=queries.article, form=TextForm)
 def edit_text(article: Article, form: TextForm) -> ResponseReturnValue:
     """Write another version."""
     if not form.accepted:
@@ -79,7 +79,7 @@ def edit_text(article: Article, form: TextForm) -> ResponseReturnValue:
 
 
 @bp.route("/manage/<uuid:id>/details", methods=["GET", "POST"])
-@allows(policy.edits, on=queries.article, form=DetailsForm)
+@allows(policy.edits_article, on=queries.article, form=DetailsForm)
 def edit_details(article: Article, form: DetailsForm) -> ResponseReturnValue:
     """Change the details of an article."""
     if not form.accepted:
@@ -92,7 +92,7 @@ def edit_details(article: Article, form: DetailsForm) -> ResponseReturnValue:
 
 
 @bp.get("/manage/<uuid:id>/versions")
-@allows(policy.edits, on=queries.article)
+@allows(policy.edits_article, on=queries.article)
 def versions(article: Article) -> ResponseReturnValue:
     """List what an article has said, the newest first."""
     page = queries.versions(article, request.args.get("mark"))
@@ -101,7 +101,7 @@ def versions(article: Article) -> ResponseReturnValue:
 
 
 @bp.get("/manage/<uuid:id>/versions/<int(max=999999):number>")
-@allows(policy.edits, on=queries.revision)
+@allows(policy.edits_article, on=queries.revision)
 def version(revision: ArticleRevision) -> ResponseReturnValue:
     """Show one version, and what is different from the one before."""
     before = queries.previous_version(revision)

@@ -25,12 +25,12 @@ def proposals() -> ResponseReturnValue:
         "news/proposals/list.html",
         page=queries.proposals(request.args.get("mark"), actor=actor),
         phase_of=lambda row: rules.phase(row, now=now),
-        may_propose=policy.proposes(actor),
+        may_propose=policy.proposes_news(actor),
     )
 
 
 @bp.route("/proposals/new", methods=["GET", "POST"])
-@signed_in(may=policy.proposes, form=ProposalForm)
+@signed_in(may=policy.proposes_news, form=ProposalForm)
 def propose(form: ProposalForm) -> ResponseReturnValue:
     """Propose news about an organisation of one's own."""
     if not form.accepted:
@@ -47,7 +47,7 @@ def propose(form: ProposalForm) -> ResponseReturnValue:
 
 
 @bp.get("/proposals/<uuid:id>")
-@allows(policy.follows, on=queries.proposal)
+@allows(policy.follows_proposal, on=queries.proposal)
 def proposal(article: Article) -> ResponseReturnValue:
     """Show where a proposal stands."""
     actor, now = current_actor(), request_time()
@@ -67,7 +67,7 @@ def proposal(article: Article) -> ResponseReturnValue:
 
 
 @bp.route("/proposals/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.speaks_for, on=queries.proposal, form=TextForm)
+@allows(policy.speaks_for_proposal, on=queries.proposal, form=TextForm)
 def edit_proposal(article: Article, form: TextForm) -> ResponseReturnValue:
     """Change a proposal that nobody has answered yet."""
     service.require_unanswered(article)
@@ -80,7 +80,7 @@ def edit_proposal(article: Article, form: TextForm) -> ResponseReturnValue:
 
 
 @bp.post("/proposals/<uuid:id>/withdraw")
-@allows(policy.speaks_for, on=queries.proposal)
+@allows(policy.speaks_for_proposal, on=queries.proposal)
 def withdraw(article: Article) -> ResponseReturnValue:
     """Take a proposal back."""
     service.withdraw(article, actor=current_actor(), now=request_time())

@@ -29,7 +29,7 @@ def back_to(article: Article) -> ResponseReturnValue:
 
 
 @bp.post("/manage/<uuid:id>/submit")
-@allows(policy.edits, on=queries.article)
+@allows(policy.edits_article, on=queries.article)
 def submit(article: Article) -> ResponseReturnValue:
     """Send a draft to review."""
     service.submit(article, actor=current_actor(), now=request_time())
@@ -38,7 +38,7 @@ def submit(article: Article) -> ResponseReturnValue:
 
 
 @bp.route("/manage/<uuid:id>/return", methods=["GET", "POST"])
-@allows(policy.edits, on=queries.article, form=ReturnForm)
+@allows(policy.edits_article, on=queries.article, form=ReturnForm)
 def send_back(article: Article, form: ReturnForm) -> ResponseReturnValue:
     """Ask for changes."""
     if not form.accepted:
@@ -52,12 +52,12 @@ def send_back(article: Article, form: ReturnForm) -> ResponseReturnValue:
 
 
 @bp.route("/manage/<uuid:id>/publish", methods=["GET", "POST"])
-@allows(policy.edits, on=queries.article, form=PublishForm)
+@allows(policy.edits_article, on=queries.article, form=PublishForm)
 def publish(article: Article, form: PublishForm) -> ResponseReturnValue:
     """Publish an article now, or schedule it."""
     if not form.accepted:
         newest = queries.newest_version(article)
-        lacking = rules.lacks(newest, pictured=newest.picture_id is not None)
+        lacking = rules.publishing_obstacles(newest, pictured=newest.picture_id is not None)
         closed = ARTICLE.why_closed("publish", article, actor=current_actor())
         shown = {"article": article, "newest": newest, "lacking": lacking, "closed": closed}
         form.show(newest.number, rules.readers_fingerprint(article))
@@ -72,7 +72,7 @@ def publish(article: Article, form: PublishForm) -> ResponseReturnValue:
 
 
 @bp.route("/manage/<uuid:id>/publish-version", methods=["GET", "POST"])
-@allows(policy.edits, on=queries.article, form=NewVersionForm)
+@allows(policy.edits_article, on=queries.article, form=NewVersionForm)
 def publish_version(article: Article, form: NewVersionForm) -> ResponseReturnValue:
     """Let readers of a live article see its newest version."""
     if not form.accepted:
@@ -89,7 +89,7 @@ def publish_version(article: Article, form: NewVersionForm) -> ResponseReturnVal
 
 
 @bp.post("/manage/<uuid:id>/call-back")
-@allows(policy.edits, on=queries.article)
+@allows(policy.edits_article, on=queries.article)
 def call_back(article: Article) -> ResponseReturnValue:
     """Take an article out of the schedule."""
     service.call_back(article, actor=current_actor(), now=request_time())
@@ -98,7 +98,7 @@ def call_back(article: Article) -> ResponseReturnValue:
 
 
 @bp.route("/manage/<uuid:id>/archive", methods=["GET", "POST"])
-@allows(policy.edits, on=queries.article, form=ArchiveForm)
+@allows(policy.edits_article, on=queries.article, form=ArchiveForm)
 def archive(article: Article, form: ArchiveForm) -> ResponseReturnValue:
     """Say what archiving does; then put an article away."""
     if not form.accepted:
@@ -112,7 +112,7 @@ def archive(article: Article, form: ArchiveForm) -> ResponseReturnValue:
 
 
 @bp.post("/manage/<uuid:id>/restore")
-@allows(policy.edits, on=queries.article)
+@allows(policy.edits_article, on=queries.article)
 def restore(article: Article) -> ResponseReturnValue:
     """Bring an archived article back as a draft."""
     published_at, now = article.published_at, request_time()
@@ -126,7 +126,7 @@ def restore(article: Article) -> ResponseReturnValue:
 
 
 @bp.post("/manage/<uuid:id>/take-up")
-@allows(policy.edits, on=queries.article)
+@allows(policy.edits_article, on=queries.article)
 def take_up(article: Article) -> ResponseReturnValue:
     """Make a draft of what a member proposed."""
     proposals.take_up(article, actor=current_actor(), now=request_time())
@@ -136,7 +136,7 @@ def take_up(article: Article) -> ResponseReturnValue:
 
 
 @bp.route("/manage/<uuid:id>/decline", methods=["GET", "POST"])
-@allows(policy.edits, on=queries.article, form=DeclineForm)
+@allows(policy.edits_article, on=queries.article, form=DeclineForm)
 def decline(article: Article, form: DeclineForm) -> ResponseReturnValue:
     """Say why a proposal becomes no article."""
     if not form.accepted:

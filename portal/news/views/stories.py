@@ -25,7 +25,7 @@ def render_list(subject: Subject, endpoint: str, **place: object) -> ResponseRet
         feed="news.news_feed" if subject.kind == ALL else f"{endpoint}_feed",
         place=place,
         may_edit=bool(actor and policy.editor(actor)),
-        may_propose=bool(actor and policy.proposes(actor)),
+        may_propose=bool(actor and policy.proposes_news(actor)),
     )
 
 

@@ -36,7 +36,7 @@ def open_session(
 
     One that is `half` waits for the second factor. A passkey is both at once.
     """
-    token = tokens.fresh()
+    token = tokens.new_secret()
     session = LoginSession(
         person_id=person.id,
         token_hash=tokens.digest(token),
@@ -67,7 +67,7 @@ def complete_session(
 
 def rotate_token(session: LoginSession) -> str:
     """Give a session another token, when somebody proved more than before; the old one dies."""
-    token = tokens.fresh()
+    token = tokens.new_secret()
     session.token_hash = tokens.digest(token)
     return token
 

@@ -12,7 +12,7 @@ from portal.programmes.queries import reviews as queries
 from portal.programmes.queries.stages import agreed_result
 from portal.programmes.service.results import fingerprint
 from portal.web.forms.choices import as_optional_id, distinct_names
-from portal.web.forms.fields import Between, MaxLength, Prose, WholeField
+from portal.web.forms.fields import InRange, MaxLength, Prose, WholeField
 from portal.web.forms.form import BlankForm, Form, SeenFingerprint
 
 
@@ -50,7 +50,7 @@ class AgreedForm(Form):
         description=_("From 0 to 100. Left empty, the mean of the reviews counts."),
         validators=[
             Optional(),
-            Between(0, 100),
+            InRange(0, 100),
         ],
     )
     reason = Prose(

@@ -22,17 +22,17 @@ from portal.programmes.queries import calls as queries
 from portal.programmes.service.calls import CallTerms, Limits
 from portal.web.forms.choices import as_id, as_optional_id, keep_choice
 from portal.web.forms.fields import (
-    Between,
     DayField,
+    InRange,
     MarkedText,
     MaxLength,
     NewKey,
     OneLanguage,
     Prose,
-    Trimmed,
+    TrimmedField,
     WholeField,
 )
-from portal.web.forms.form import Edited, Form
+from portal.web.forms.form import Form, VersionedForm
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.times import ZonedField, ZonedForm
 from portal.web.forms.words import WordField, choices
@@ -44,8 +44,8 @@ TITLE = OneLanguage(_("Write a title, in English or in Norwegian."))
 class CallForm(ZonedForm):
     """What a call says, until when, and who answers for it."""
 
-    title_en = Trimmed(_("Title in English"), validators=[TITLE, LINE])
-    title_nb = Trimmed(_("Title in Norwegian"), validators=[LINE])
+    title_en = TrimmedField(_("Title in English"), validators=[TITLE, LINE])
+    title_nb = TrimmedField(_("Title in Norwegian"), validators=[LINE])
     summary_en = Prose(
         _("In one sentence, in English"),
         description=_("Stands in lists: for whom it is and what they get."),
@@ -76,7 +76,7 @@ class CallForm(ZonedForm):
         _("Days to answer an offer"),
         validators=[
             InputRequired(_("Write how many days an offer stays open.")),
-            Between(1, 60),
+            InRange(1, 60),
         ],
     )
 
@@ -95,7 +95,7 @@ class CallForm(ZonedForm):
         return CallTerms(**{name: self[name].data for name in names})
 
 
-class EditCallForm(Edited, CallForm):
+class EditCallForm(VersionedForm, CallForm):
     """Edit a call."""
 
 
@@ -141,7 +141,7 @@ def title_of(call: Call, *, beside: Cohort) -> str:
 class CriterionForm(Form):
     """A term that applicants have to meet."""
 
-    text_en = Trimmed(
+    text_en = TrimmedField(
         _("Term in English"),
         description=_("A sentence that is true or not: “Your company is younger than five years.”"),
         validators=[
@@ -149,7 +149,7 @@ class CriterionForm(Form):
             MaxLength(300),
         ],
     )
-    text_nb = Trimmed(
+    text_nb = TrimmedField(
         _("Term in Norwegian"),
         validators=[MaxLength(300)],
     )
@@ -189,7 +189,7 @@ class NewCriterionForm(CriterionForm):
         return cls()
 
 
-class EditCriterionForm(Edited, CriterionForm):
+class EditCriterionForm(VersionedForm, CriterionForm):
     """Edit a term."""
 
 

@@ -16,19 +16,19 @@ from portal.programmes.queries import cohort_companies as queries
 from portal.programmes.queries import milestone_templates as template_queries
 from portal.programmes.queries.cohort_companies import CompanyFilter
 from portal.programmes.service.milestone_templates import TemplateWords
+from portal.web.forms.checkboxes import TickField
 from portal.web.forms.choices import as_id
 from portal.web.forms.fields import (
-    Between,
     DayField,
+    InRange,
     MarkedText,
     MaxLength,
     NewKey,
     Prose,
-    Trimmed,
+    TrimmedField,
     WholeField,
 )
-from portal.web.forms.form import Edited, Form
-from portal.web.forms.ticks import TickField
+from portal.web.forms.form import Form, VersionedForm
 
 LINE = MaxLength(160)
 TEXT = MaxLength(5000)
@@ -79,13 +79,15 @@ class ChosenCompaniesForm(Form):
 class CompanyLetterForm(ChosenCompaniesForm):
     """What staff write to companies, in one language or both."""
 
-    subject = Trimmed(_("Subject"), validators=[DataRequired(_("Write what it is about.")), LINE])
+    subject = TrimmedField(
+        _("Subject"), validators=[DataRequired(_("Write what it is about.")), LINE]
+    )
     text = MarkedText(
         _("Message"),
         description=_("Answers come to you. **Bold**, - lists and [links](https://…) work."),
         validators=[DataRequired(_("Write the message.")), TEXT],
     )
-    subject_again = Trimmed(_("The subject in Norwegian"), validators=[LINE])
+    subject_again = TrimmedField(_("The subject in Norwegian"), validators=[LINE])
     text_again = MarkedText(
         _("The message in Norwegian"),
         description=_("Left empty, those who read Norwegian get what you wrote above."),
@@ -137,7 +139,7 @@ class GiveMilestoneForm(ChosenCompaniesForm):
 class TemplateFields(Form):
     """What companies are to reach, and when after the first day of their cohort."""
 
-    title = Trimmed(
+    title = TrimmedField(
         _("What will they have reached?"),
         description=_("As a fact that can be shown: “First paying customer abroad”."),
         validators=[DataRequired(_("Write what they are to reach.")), LINE],
@@ -149,7 +151,7 @@ class TemplateFields(Form):
         _("How many days after the first day of the cohort?"),
         validators=[
             InputRequired(_("Write a number of days.")),
-            Between(0, 3660),
+            InRange(0, 3660),
         ],
     )
 
@@ -173,5 +175,5 @@ class AddTemplateForm(TemplateFields):
         return cls()
 
 
-class EditTemplateForm(Edited, TemplateFields):
+class EditTemplateForm(VersionedForm, TemplateFields):
     """Edit an existing milestone template."""

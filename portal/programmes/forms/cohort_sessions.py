@@ -11,10 +11,10 @@ from portal.models import Cohort, CohortSession
 from portal.programmes.forms.lengths_of_time import MinutesField
 from portal.programmes.queries import cohort_sessions as queries
 from portal.programmes.service.cohort_sessions import SessionWords
+from portal.web.forms.checkboxes import TickField
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import MarkedText, MaxLength, NewKey, Trimmed
-from portal.web.forms.form import Edited, EditedVersion, Form
-from portal.web.forms.ticks import TickField
+from portal.web.forms.fields import MarkedText, MaxLength, NewKey, TrimmedField
+from portal.web.forms.form import EditedVersion, Form, VersionedForm
 from portal.web.forms.times import ZonedField
 
 LINE = MaxLength(160)
@@ -23,7 +23,9 @@ LINE = MaxLength(160)
 class SessionFields(Form):
     """When and where a cohort meets, and what for."""
 
-    title = Trimmed(_("What is it about?"), validators=[DataRequired(_("Write a title.")), LINE])
+    title = TrimmedField(
+        _("What is it about?"), validators=[DataRequired(_("Write a title.")), LINE]
+    )
     starts_at = ZonedField(
         _("When does it begin?"), validators=[InputRequired(_("Choose a day and a time."))]
     )
@@ -35,7 +37,7 @@ class SessionFields(Form):
             NumberRange(5, 1440, message=_("Write a number from 5 to 1440.")),
         ],
     )
-    place = Trimmed(
+    place = TrimmedField(
         _("Where?"),
         description=_("A room, or a link to join."),
         validators=[MaxLength(300)],
@@ -69,7 +71,7 @@ class PlanSessionForm(SessionFields):
         return cls()
 
 
-class EditSessionForm(Edited, SessionFields):
+class EditSessionForm(VersionedForm, SessionFields):
     """Edit a session."""
 
 

@@ -23,8 +23,8 @@ from portal.programmes.queries.support import still_taken_back
 from portal.programmes.rules.cohorts import usual_first_day
 from portal.programmes.service.milestones import MilestoneWords
 from portal.web.forms.choices import distinct_names, keep_choice
-from portal.web.forms.fields import DayField, MaxLength, Prose, Trimmed
-from portal.web.forms.form import BlankForm, Edited, EditedVersion, Form, SeenFingerprint
+from portal.web.forms.fields import DayField, MaxLength, Prose, TrimmedField
+from portal.web.forms.form import BlankForm, EditedVersion, Form, SeenFingerprint, VersionedForm
 from portal.web.forms.organisations import OrganisationField
 from portal.web.forms.reasons import ReasonInBothLanguages
 
@@ -194,7 +194,7 @@ class ReadmitForm(ReasonInBothLanguages, BlankForm):
 class MilestoneFields(Form):
     """What a company means to reach, by when, and who sees to it."""
 
-    title = Trimmed(
+    title = TrimmedField(
         _("What will you have reached?"),
         description=_("As a fact that can be shown: “First paying customer abroad”."),
         validators=[
@@ -236,7 +236,7 @@ class MilestoneForm(MilestoneFields):
         return form
 
 
-class EditMilestoneForm(Edited, MilestoneFields):
+class EditMilestoneForm(VersionedForm, MilestoneFields):
     """Edit a milestone."""
 
     @classmethod

@@ -16,7 +16,7 @@ from portal.programmes.queries.decisions import ApprovedDecisions, Checklist, Ch
 from portal.programmes.rules import decisions as rules
 from portal.programmes.service import decisions as service
 from portal.programmes.service.decisions import Check, DecisionWords
-from portal.web.forms.fields import Between, MaxLength, Prose, Trimmed, WholeField
+from portal.web.forms.fields import InRange, MaxLength, Prose, TrimmedField, WholeField
 from portal.web.forms.form import BlankForm, EditedVersion, Form, SeenFingerprint
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.words import WordField, choices
@@ -77,7 +77,7 @@ def fields_of(item: ChecklistItem) -> dict[str, Field]:
         default=("yes" if check.met else "no") if check else None,
         validators=[Optional()],
     )
-    note = Trimmed(
+    note = TrimmedField(
         _("Note"), default=check.note if check else "", validators=[NOTE, require_answer]
     )
     return {f"met_{name}": met, f"note_{name}": note}
@@ -98,7 +98,7 @@ class DecisionForm(ReasonInBothLanguages):
         description=_("Only for the waiting list. Left empty, it is the last place."),
         validators=[
             Optional(),
-            Between(1, 999),
+            InRange(1, 999),
         ],
     )
     feedback = Prose(

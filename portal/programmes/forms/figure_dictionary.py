@@ -24,8 +24,8 @@ from portal.programmes.service.figure_dictionary import (
     field_name,
     field_values,
 )
-from portal.web.forms.fields import MaxLength, OneLanguage, Trimmed
-from portal.web.forms.form import Edited, Form
+from portal.web.forms.fields import MaxLength, OneLanguage, TrimmedField
+from portal.web.forms.form import Form, VersionedForm
 from portal.web.forms.words import WordField, choices
 
 NAME = OneLanguage(_("Write a name, in English or in Norwegian."))
@@ -38,14 +38,14 @@ USUAL = FigurePlan(at_start=True, rhythm=FigureRhythm.YEAR, at_end=True, afterwa
 class FigureForm(Form):
     """What a figure is called, and what its values mean."""
 
-    name_en = Trimmed(_("Name in English"), validators=[NAME, LINE])
-    name_nb = Trimmed(_("Name in Norwegian"), validators=[LINE])
-    help_en = Trimmed(
+    name_en = TrimmedField(_("Name in English"), validators=[NAME, LINE])
+    name_nb = TrimmedField(_("Name in Norwegian"), validators=[LINE])
+    help_en = TrimmedField(
         _("What counts, in English"),
         description=_("Companies read this below the name."),
         validators=[HELP],
     )
-    help_nb = Trimmed(_("What counts, in Norwegian"), validators=[HELP])
+    help_nb = TrimmedField(_("What counts, in Norwegian"), validators=[HELP])
     unit = SelectField(
         _("Unit"),
         description=_("No figure can be below 0, so do not ask for a result or for equity."),
@@ -80,7 +80,7 @@ class FigureForm(Form):
         )
 
 
-class EditFigureForm(Edited, FigureForm):
+class EditFigureForm(VersionedForm, FigureForm):
     """Edit an existing figure."""
 
 
@@ -136,5 +136,5 @@ class PlanForm(Form):
         }
 
 
-class EditPlanForm(Edited, PlanForm):
+class EditPlanForm(VersionedForm, PlanForm):
     """The plan with its version, which detects concurrent edits."""

@@ -24,7 +24,7 @@ from portal.programmes.rules.figure_times import OVER
 from portal.programmes.rules.figure_values import guess_meant, is_counted_whole, read_figure
 from portal.programmes.service.figure_answers import SubmittedAnswer, SubmittedFigure
 from portal.web.forms.addresses import ADDRESS
-from portal.web.forms.fields import DisplayValue, FormKey, MaxLength, Prose, Trimmed
+from portal.web.forms.fields import DisplayValue, FormKey, MaxLength, Prose, TrimmedField
 from portal.web.forms.form import BlankForm, EditedVersion, Form, SeenFingerprint
 from portal.web.forms.words import WordField, choices
 
@@ -51,7 +51,7 @@ GONE = frozenset({CompanyFate.CLOSED, CompanyFate.SOLD, CompanyFate.UNREACHABLE}
 HANDED_OVER = "5 per 1 day"
 
 
-class FigureField(DisplayValue, Trimmed):
+class FigureField(DisplayValue, TrimmedField):
     """A figure as people type it, kept in hundredths. Empty is no answer, and not 0.
 
     `meant` is what was probably meant instead, while that is asked. `is_confirmed` says that it was
@@ -308,7 +308,7 @@ def first_value(sheet: FigureSheet, entry: SheetEntry, *, repeat: bool) -> int |
 class EnterFiguresForm(FiguresForm):
     """Figures that staff learned elsewhere, and from where."""
 
-    source_note = Trimmed(
+    source_note = TrimmedField(
         _("Where do you know it from?"),
         description=_("For example: by telephone from Kari Nes, or the annual report."),
         validators=[

@@ -13,8 +13,8 @@ from portal.models import BudgetLine, Programme
 from portal.platform import language
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
-from portal.web.forms.fields import DayField, MaxLength, NewKey, Prose, Trimmed, WholeField
-from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.fields import DayField, MaxLength, NewKey, Prose, TrimmedField, WholeField
+from portal.web.forms.form import BlankForm, Form, VersionedForm
 
 TITLE = [
     InputRequired(_("Write what it is.")),
@@ -54,7 +54,7 @@ class HandOverForm(BlankForm):
 class BudgetForm(Form):
     """What a programme may spend on something in a year."""
 
-    title = Trimmed(_("On what?"), TITLE)
+    title = TrimmedField(_("On what?"), TITLE)
     year = WholeField(
         _("Year"),
         [
@@ -82,7 +82,7 @@ class PaidSum(Sum):
     least = -Sum.most
 
 
-class BudgetLineForm(Edited, BudgetForm):
+class BudgetLineForm(VersionedForm, BudgetForm):
     """A line of the budget as it is put right."""
 
     @classmethod
@@ -99,7 +99,7 @@ class ExpenseForm(BlankForm):
 
     year: int
 
-    text = Trimmed(_("What was paid?"), TITLE)
+    text = TrimmedField(_("What was paid?"), TITLE)
     spent_on = DayField(_("When?"), [InputRequired(_("Choose a day."))])
     amount = PaidSum(
         _("How much, in kroner?"),

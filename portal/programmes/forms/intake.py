@@ -15,8 +15,8 @@ from portal.programmes.queries import calls as call_queries
 from portal.programmes.queries import intake as queries
 from portal.programmes.service.intake import CheckedApplication
 from portal.web.access import current_actor, request_time
+from portal.web.forms.checkboxes import TickField
 from portal.web.forms.form import Form
-from portal.web.forms.ticks import TickField
 
 
 def read_application(text: str) -> tuple[UUID, int, int]:

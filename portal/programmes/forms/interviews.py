@@ -13,7 +13,7 @@ from portal.platform.auth.who import request_time
 from portal.programmes.queries import interviews as queries
 from portal.programmes.service.interviews import MOST_AT_ONCE, InterviewSeries
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import Between, MaxLength, Trimmed, WholeField
+from portal.web.forms.fields import InRange, MaxLength, TrimmedField, WholeField
 from portal.web.forms.form import BlankForm
 from portal.web.forms.times import ZonedField, ZonedForm
 
@@ -28,17 +28,17 @@ class OfferTimesForm(ZonedForm):
         _("Minutes for each"),
         validators=[
             InputRequired(_("Write how long a talk is.")),
-            Between(5, 480),
+            InRange(5, 480),
         ],
     )
     number = WholeField(
         _("How many, one after the other"),
         validators=[
             InputRequired(_("Write how many talks there are.")),
-            Between(1, MOST_AT_ONCE),
+            InRange(1, MOST_AT_ONCE),
         ],
     )
-    place = Trimmed(
+    place = TrimmedField(
         _("Where"),
         description=_("A room, or the link to a video meeting."),
         validators=[MaxLength(300)],

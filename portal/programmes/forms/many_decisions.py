@@ -27,11 +27,11 @@ from portal.programmes.rules.decisions import unknown_gap, without_feedback
 from portal.programmes.rules.scores import Cut
 from portal.programmes.rules.stages import next_stage
 from portal.programmes.service.decisions import DecisionWords
+from portal.web.forms.checkboxes import TickField
 from portal.web.forms.choices import as_id, distinct_names
 from portal.web.forms.fields import Prose
 from portal.web.forms.form import Form
 from portal.web.forms.reasons import ReasonInBothLanguages
-from portal.web.forms.ticks import TickField
 from portal.web.forms.words import WordField, choices
 
 #: Of a list that is not cut, nobody is above a line.

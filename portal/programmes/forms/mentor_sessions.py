@@ -28,8 +28,8 @@ from portal.programmes.rules.mentor_sessions import (
 from portal.programmes.service.mentor_reports import Notes, fingerprint, reports_fingerprint
 from portal.programmes.service.mentor_sessions import Appointment
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import Between, DayField, Label, MaxLength, Prose, Trimmed
-from portal.web.forms.form import BlankForm, Edited, Form, SeenFingerprint
+from portal.web.forms.fields import DayField, InRange, Label, MaxLength, Prose, TrimmedField
+from portal.web.forms.form import BlankForm, Form, SeenFingerprint, VersionedForm
 from portal.web.forms.times import ClockField, ZonedField
 
 LINE = MaxLength(300)
@@ -37,7 +37,7 @@ TEXT = MaxLength(4000)
 #: As long as the title of a milestone.
 MOST_IN_POINT = 160
 HELD = "held"
-SENSIBLE = Between(5, 480)
+SENSIBLE = InRange(5, 480)
 
 
 def minutes_field(label: Label) -> MinutesField:
@@ -51,9 +51,9 @@ def minutes_field(label: Label) -> MinutesField:
     )
 
 
-def place_field() -> Trimmed:
+def place_field() -> TrimmedField:
     """Ask where two meet."""
-    return Trimmed(
+    return TrimmedField(
         _("Where"), description=_("A room, or the link to a video meeting."), validators=[LINE]
     )
 
@@ -173,14 +173,14 @@ class AppointmentForm(Form):
         )
 
 
-class MoveSessionForm(Edited, AppointmentForm):
+class MoveSessionForm(VersionedForm, AppointmentForm):
     """Another time or place for what is booked."""
 
 
 class PlanSessionForm(AppointmentForm):
     """A time that a mentor and a company agreed on among themselves."""
 
-    topic = Trimmed(_("What about"), validators=[LINE])
+    topic = TrimmedField(_("What about"), validators=[LINE])
 
     @classmethod
     def about(cls, *_subjects: object, **_kwargs: object) -> Self:
@@ -200,7 +200,11 @@ class CancelSessionForm(BlankForm):
         session: MentorSession = subjects[0]
         form = cls()
         has_begun = session.starts_at <= request_time()
-        if has_begun or not session.can_reopen or not policy.hosts(current_actor(), session):
+        if (
+            has_begun
+            or not session.can_reopen
+            or not policy.hosts_session(current_actor(), session)
+        ):
             del form.reopen
         return form
 
@@ -283,7 +287,7 @@ class ReportForm(Form):
         )
 
 
-class DisputeForm(Edited, BlankForm):
+class DisputeForm(VersionedForm, BlankForm):
     """Which outcome and length count, whatever a mentor and a company have reported."""
 
     seen = SeenFingerprint()

@@ -22,11 +22,11 @@ from portal.programmes.queries.reviews import trades
 from portal.programmes.rules.mentors import Candidate, propose
 from portal.programmes.service.mentor_sessions import LATE
 from portal.programmes.service.mentorings import Terms
-from portal.programmes.service.mentors import Absence, Profile, profile_values
+from portal.programmes.service.mentors import Absence, MentorProfile, profile_values
 from portal.web.forms.choices import as_id, distinct_names
-from portal.web.forms.fields import Between, DayField, FormKey, MaxLength, Prose, Trimmed
-from portal.web.forms.form import Edited, Form
-from portal.web.forms.newcomers import InvitationForm
+from portal.web.forms.fields import DayField, FormKey, InRange, MaxLength, Prose, TrimmedField
+from portal.web.forms.form import Form, VersionedForm
+from portal.web.forms.invitees import InvitationForm
 from portal.web.forms.words import WordField, choices
 
 TEXT = MaxLength(2000)
@@ -46,7 +46,7 @@ class ProfileForm(Form):
         description=_("For all companies together. You can change it whenever you like."),
         validators=[
             InputRequired(_("Write how many hours a month.")),
-            Between(1, 200),
+            InRange(1, 200),
         ],
     )
     skills = SelectMultipleField(
@@ -79,9 +79,9 @@ class ProfileForm(Form):
         ]
         return form
 
-    def profile(self) -> Profile:
+    def profile(self) -> MentorProfile:
         """Return what is offered."""
-        return Profile(
+        return MentorProfile(
             hours_a_month=self.hours_a_month.data or 0,
             about=self.presentation.data or "",
             trades=tuple(self.trades.data or ()),
@@ -89,7 +89,7 @@ class ProfileForm(Form):
         )
 
 
-class EditProfileForm(Edited, ProfileForm):
+class EditProfileForm(VersionedForm, ProfileForm):
     """Edit a mentor's profile."""
 
 
@@ -102,7 +102,7 @@ class AcceptMentorForm(ProfileForm):
     )
 
 
-class AwayForm(Edited, Form):
+class AwayForm(VersionedForm, Form):
     """When a mentor is away."""
 
     away_from = DayField(
@@ -149,7 +149,7 @@ class AwayForm(Edited, Form):
 class TermsFields(Form):
     """What a mentor and a company are to reach, and in how many hours."""
 
-    goal = Trimmed(
+    goal = TrimmedField(
         _("What shall they reach together?"),
         description=_("Both read it: “A first customer abroad”."),
         validators=[
@@ -161,7 +161,7 @@ class TermsFields(Form):
         _("How many hours in all?"),
         validators=[
             InputRequired(_("Write how many hours they have together.")),
-            Between(1, 1000),
+            InRange(1, 1000),
         ],
     )
     beyond = BooleanField(_("The mentor gives more hours than are free. We have talked about it."))
@@ -228,7 +228,7 @@ def reasons(candidate: Candidate, last: str) -> str:
     return "; ".join([*parts, free])
 
 
-class ChangeTermsForm(Edited, TermsFields):
+class ChangeTermsForm(VersionedForm, TermsFields):
     """Edit the terms of a mentoring."""
 
     @classmethod

@@ -14,7 +14,7 @@ from portal.programmes.queries.offers import next_on_waiting_list
 from portal.programmes.rules import offers as rules
 from portal.programmes.rules.support import support_lines, value_by_scheme
 from portal.programmes.service.support import CHANGED
-from portal.web.forms.fields import MaxLength, Prose, Trimmed
+from portal.web.forms.fields import MaxLength, Prose, TrimmedField
 from portal.web.forms.form import BlankForm, Form, SeenVersion
 from portal.web.forms.reasons import ReasonInBothLanguages
 
@@ -24,7 +24,7 @@ SHORT = MaxLength(1000)
 class AcceptForm(Form):
     """The signature under the agreement."""
 
-    name = Trimmed(
+    name = TrimmedField(
         _("Your name"),
         description=_("It is recorded as your signature, with the date and time."),
         validators=[

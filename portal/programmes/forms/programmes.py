@@ -13,17 +13,17 @@ from portal.programmes.queries import programmes as queries
 from portal.programmes.service.programmes import RETENTION_MONTHS, CohortTerms, ProgrammeWords
 from portal.web.forms.choices import as_id, distinct_names, keep_choice
 from portal.web.forms.fields import (
-    Between,
     DayField,
+    InRange,
     MarkedText,
     MaxLength,
     NewKey,
     OneLanguage,
     Prose,
-    Trimmed,
+    TrimmedField,
     WholeField,
 )
-from portal.web.forms.form import Edited, EditedVersion, Form
+from portal.web.forms.form import EditedVersion, Form, VersionedForm
 from portal.web.forms.words import WordField, choices
 
 LINE = MaxLength(120)
@@ -37,8 +37,8 @@ class ProgrammeForm(Form):
     """What a programme says of itself, in one language or both."""
 
     kind = SelectField(_("Kind"), coerce=WordField(ProgrammeKind))
-    name_en = Trimmed(_("Name in English"), validators=[NAME, LINE])
-    name_nb = Trimmed(_("Name in Norwegian"), validators=[LINE])
+    name_en = TrimmedField(_("Name in English"), validators=[NAME, LINE])
+    name_nb = TrimmedField(_("Name in Norwegian"), validators=[LINE])
     summary_en = Prose(
         _("In one sentence, in English"),
         description=_("Stands in lists, beside the name."),
@@ -57,7 +57,7 @@ class ProgrammeForm(Form):
         default=RETENTION_MONTHS,
         validators=[
             Optional(),
-            Between(1, 120),
+            InRange(1, 120),
         ],
     )
 
@@ -88,7 +88,7 @@ class NewProgrammeForm(ProgrammeForm):
     key = NewKey()
 
 
-class EditProgrammeForm(Edited, ProgrammeForm):
+class EditProgrammeForm(VersionedForm, ProgrammeForm):
     """Edit a programme."""
 
 
@@ -102,12 +102,12 @@ def team_choices() -> list[SelectChoice]:
 class CohortForm(Form):
     """When a cohort runs, with how many places, and under whom."""
 
-    name_en = Trimmed(
+    name_en = TrimmedField(
         _("Name in English"),
         description=_("It stands alone in letters and notices of aid: “Accelerator, spring 2027”."),
         validators=[NAME, LINE],
     )
-    name_nb = Trimmed(_("Name in Norwegian"), validators=[LINE])
+    name_nb = TrimmedField(_("Name in Norwegian"), validators=[LINE])
     starts_on = DayField(_("First day"), validators=[InputRequired(_("Choose the first day."))])
     ends_on = DayField(_("Last day"), validators=[InputRequired(_("Choose the last day."))])
     capacity = WholeField(
@@ -115,7 +115,7 @@ class CohortForm(Form):
         description=_("How many companies can take part. An open offer holds a place."),
         validators=[
             InputRequired(_("Write how many companies can take part.")),
-            Between(1, 500),
+            InRange(1, 500),
         ],
     )
     manager_id = SelectField(_("Who runs it"), coerce=as_id)
@@ -154,7 +154,7 @@ class NewCohortForm(CohortForm):
         return form
 
 
-class EditCohortForm(Edited, CohortForm):
+class EditCohortForm(VersionedForm, CohortForm):
     """Edit a cohort."""
 
 

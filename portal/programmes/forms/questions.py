@@ -16,15 +16,15 @@ from portal.programmes.rules.company_facts import facts_for
 from portal.programmes.rules.conditions import Condition, codes_of
 from portal.programmes.service.questions import QuestionWords, condition_of
 from portal.web.forms.fields import (
-    Between,
+    InRange,
     MaxLength,
     NewKey,
     OneLanguage,
     Prose,
-    Trimmed,
+    TrimmedField,
     WholeField,
 )
-from portal.web.forms.form import Edited, Form
+from portal.web.forms.form import Form, VersionedForm
 from portal.web.forms.words import WordField, choices
 
 HELP = MaxLength(600)
@@ -35,7 +35,7 @@ OPTIONS = MaxLength(4000)
 class SectionForm(Form):
     """What a page of questions is called."""
 
-    title_en = Trimmed(
+    title_en = TrimmedField(
         _("Title in English"),
         description=_("For example: About your company."),
         validators=[
@@ -43,7 +43,7 @@ class SectionForm(Form):
             MaxLength(120),
         ],
     )
-    title_nb = Trimmed(
+    title_nb = TrimmedField(
         _("Title in Norwegian"),
         validators=[MaxLength(120)],
     )
@@ -60,18 +60,18 @@ class NewSectionForm(SectionForm):
         return cls()
 
 
-class EditSectionForm(Edited, SectionForm):
+class EditSectionForm(VersionedForm, SectionForm):
     """Rename a page."""
 
 
 class QuestionForm(Form):
     """What a question asks; it shows only what the kind of answer has a use for."""
 
-    label_en = Trimmed(
+    label_en = TrimmedField(
         _("Question in English"),
         validators=[OneLanguage(_("Write the question, in English or in Norwegian.")), LABEL],
     )
-    label_nb = Trimmed(_("Question in Norwegian"), validators=[LABEL])
+    label_nb = TrimmedField(_("Question in Norwegian"), validators=[LABEL])
     help_en = Prose(
         _("Help in English"),
         description=_("What a good answer holds. It stands under the question."),
@@ -92,15 +92,15 @@ class QuestionForm(Form):
         _("At most this many words"),
         validators=[
             MayBeEmpty(),
-            Between(10, 3000),
+            InRange(10, 3000),
         ],
     )
-    unit = Trimmed(
+    unit = TrimmedField(
         _("Unit"),
         description=_("Stands after the number: people, NOK, per cent."),
         validators=[MaxLength(30)],
     )
-    currency = Trimmed(
+    currency = TrimmedField(
         _("Currency"),
         description=_("In three letters: NOK, EUR."),
         validators=[Regexp("^([A-Za-z]{3})?$", message=_("Write three letters, such as NOK."))],
@@ -197,7 +197,7 @@ class NewQuestionForm(QuestionForm):
         return form
 
 
-class EditQuestionForm(Edited, QuestionForm):
+class EditQuestionForm(VersionedForm, QuestionForm):
     """Edit a question."""
 
     @classmethod

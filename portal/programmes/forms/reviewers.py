@@ -11,15 +11,15 @@ from wtforms.validators import ValidationError
 from portal.core.addresses import email_address, name_beside, split_people
 from portal.models import CallStage, ResultRow
 from portal.platform import cluster
-from portal.platform.newcomers import InvitedPerson
+from portal.platform.invitees import InvitedPerson
 from portal.programmes.forms.decisions import TEXT
 from portal.programmes.queries import reviews as queries
 from portal.programmes.rules.answer_values import is_email
+from portal.web.forms.checkboxes import TickField
 from portal.web.forms.choices import as_id
 from portal.web.forms.fields import Prose
 from portal.web.forms.form import Form
-from portal.web.forms.newcomers import InvitationFields
-from portal.web.forms.ticks import TickField
+from portal.web.forms.invitees import InvitationFields
 
 LONGEST_NAME = 120
 

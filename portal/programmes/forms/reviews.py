@@ -30,8 +30,8 @@ from portal.programmes.service.conflicts import ConflictDetails
 from portal.programmes.service.reviewers import Commitment
 from portal.programmes.service.reviews import Opinion, ScoreInput, find_missing, saved_answers
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import Between, MaxLength, Prose, Trimmed, WholeField
-from portal.web.forms.form import BlankForm, Edited, Form, SeenFingerprint
+from portal.web.forms.fields import InRange, MaxLength, Prose, TrimmedField, WholeField
+from portal.web.forms.form import BlankForm, Form, SeenFingerprint, VersionedForm
 from portal.web.forms.words import choices
 
 TEXT = MaxLength(4000)
@@ -58,7 +58,7 @@ class AcceptForm(Form):
         _("How many applications can you read?"),
         validators=[
             InputRequired(_("Write how many you can read.")),
-            Between(1, 500),
+            InRange(1, 500),
         ],
     )
     trades = SelectMultipleField(
@@ -128,7 +128,7 @@ class TieForm(BlankForm):
             *choices(ConflictKind),
         ],
     )
-    note = Trimmed(_("More about it, for the team"), validators=[LINE])
+    note = TrimmedField(_("More about it, for the team"), validators=[LINE])
 
     def validate_note(self, field: Field) -> None:
         """Refuse a note that nobody would read."""
@@ -145,7 +145,7 @@ class TieForm(BlankForm):
         return ConflictDetails(kind=ConflictKind.of(self.kind.data), note=self.note.data or "")
 
 
-class ReviewForm(Edited, Form):
+class ReviewForm(VersionedForm, Form):
     """What a reviewer thinks of an application, criterion by criterion."""
 
     criteria: ClassVar[list[RubricCriterion]] = []

@@ -11,15 +11,15 @@ from portal.programmes.forms.programmes import LINE, NAME
 from portal.programmes.service.rubric import CriterionWords
 from portal.programmes.service.stages import StagePlan
 from portal.web.forms.fields import (
-    Between,
     DayField,
+    InRange,
     MaxLength,
     NewKey,
     OneLanguage,
-    Trimmed,
+    TrimmedField,
     WholeField,
 )
-from portal.web.forms.form import Edited, Form
+from portal.web.forms.form import Form, VersionedForm
 from portal.web.forms.times import ZonedField
 from portal.web.forms.words import WordField, choices
 
@@ -29,12 +29,12 @@ WORDS = MaxLength(300)
 class StageForm(Form):
     """What happens in a stage, until when, and who reads in it."""
 
-    name_en = Trimmed(
+    name_en = TrimmedField(
         _("Name in English"),
         description=_("Applicants read it: “Two people read your application.”"),
         validators=[NAME, LINE],
     )
-    name_nb = Trimmed(_("Name in Norwegian"), validators=[LINE])
+    name_nb = TrimmedField(_("Name in Norwegian"), validators=[LINE])
     kind = SelectField(
         _("What happens"),
         description=_(
@@ -52,14 +52,14 @@ class StageForm(Form):
         _("Reviews of each application"),
         validators=[
             InputRequired(_("Write how many people read each application.")),
-            Between(0, 20),
+            InRange(0, 20),
         ],
     )
     reviews_from_trade = WholeField(
         _("Of them by people who know the applicant’s trade"),
         validators=[
             InputRequired(_("Write a number; 0 is fine.")),
-            Between(0, 20),
+            InRange(0, 20),
         ],
     )
     reviews_due_at = ZonedField(_("Reviews are due"), validators=[Optional()])
@@ -87,30 +87,30 @@ class NewStageForm(StageForm):
         return cls(reviews_wanted=2, reviews_from_trade=0, shows_other_scores=True)
 
 
-class EditStageForm(Edited, StageForm):
+class EditStageForm(VersionedForm, StageForm):
     """Edit a stage."""
 
 
 class RubricForm(Form):
     """Something that reviewers score, and what a 1, a 3 and a 5 look like."""
 
-    label_en = Trimmed(
+    label_en = TrimmedField(
         _("What is scored, in English"),
         validators=[OneLanguage(_("Write it, in English or in Norwegian.")), LINE],
     )
-    label_nb = Trimmed(_("What is scored, in Norwegian"), validators=[LINE])
-    lowest_en = Trimmed(_("A 1 looks like this, in English"), validators=[WORDS])
-    lowest_nb = Trimmed(_("A 1 looks like this, in Norwegian"), validators=[WORDS])
-    middle_en = Trimmed(_("A 3, in English"), validators=[WORDS])
-    middle_nb = Trimmed(_("A 3, in Norwegian"), validators=[WORDS])
-    highest_en = Trimmed(_("A 5, in English"), validators=[WORDS])
-    highest_nb = Trimmed(_("A 5, in Norwegian"), validators=[WORDS])
+    label_nb = TrimmedField(_("What is scored, in Norwegian"), validators=[LINE])
+    lowest_en = TrimmedField(_("A 1 looks like this, in English"), validators=[WORDS])
+    lowest_nb = TrimmedField(_("A 1 looks like this, in Norwegian"), validators=[WORDS])
+    middle_en = TrimmedField(_("A 3, in English"), validators=[WORDS])
+    middle_nb = TrimmedField(_("A 3, in Norwegian"), validators=[WORDS])
+    highest_en = TrimmedField(_("A 5, in English"), validators=[WORDS])
+    highest_nb = TrimmedField(_("A 5, in Norwegian"), validators=[WORDS])
     weight = WholeField(
         _("Weight"),
         description=_("2 counts twice as much as 1. 0 is scored and not counted."),
         validators=[
             InputRequired(_("Write a number; 1 is fine.")),
-            Between(0, 10),
+            InRange(0, 10),
         ],
     )
     comment = SelectField(
@@ -142,5 +142,5 @@ class NewRubricForm(RubricForm):
         return cls(weight=1, required=True)
 
 
-class EditRubricForm(Edited, RubricForm):
+class EditRubricForm(VersionedForm, RubricForm):
     """Edit a scoring criterion."""

@@ -11,8 +11,8 @@ from portal.models import Programme, StartRule
 from portal.platform import language
 from portal.programmes.queries.start_requirements import StartItem
 from portal.programmes.service.start_requirements import WHY, RequirementWords
-from portal.web.forms.fields import MaxLength, NewKey, Prose, Trimmed
-from portal.web.forms.form import Edited, EditedVersion, Form
+from portal.web.forms.fields import MaxLength, NewKey, Prose, TrimmedField
+from portal.web.forms.form import EditedVersion, Form, VersionedForm
 from portal.web.forms.words import WordField, choices
 
 LINE = MaxLength(160)
@@ -33,7 +33,7 @@ class RequirementFields(Form):
     """What companies owe, and what staff call it."""
 
     rule = rule_field()
-    title_en = Trimmed(
+    title_en = TrimmedField(
         _("In your words, in English"),
         description=_(
             "Needed for “Something else”; one language is enough. The others are called as above"
@@ -41,7 +41,7 @@ class RequirementFields(Form):
         ),
         validators=[LINE],
     )
-    title_nb = Trimmed(_("In your words, in Norwegian"), validators=[LINE])
+    title_nb = TrimmedField(_("In your words, in Norwegian"), validators=[LINE])
 
     def words(self) -> RequirementWords:
         """Return what was chosen."""
@@ -63,7 +63,7 @@ class AddRequirementForm(RequirementFields):
         return cls()
 
 
-class EditRequirementForm(Edited, RequirementFields):
+class EditRequirementForm(VersionedForm, RequirementFields):
     """Edit a start requirement."""
 
     rule = rule_field(_("If you choose another, what was ticked or waived for this goes."))

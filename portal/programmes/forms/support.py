@@ -16,7 +16,7 @@ from portal.programmes.forms.offers import AcceptForm
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.support import PlaceUse, UnusedAid
 from portal.programmes.rules.support import SupportKind, SupportLine, support_lines
-from portal.web.forms.fields import Between, MaxLength, NewKey, Trimmed, WholeField
+from portal.web.forms.fields import InRange, MaxLength, NewKey, TrimmedField, WholeField
 from portal.web.forms.form import EditedVersion, Form
 from portal.web.forms.words import choices
 from portal.web.money import KronerField
@@ -50,9 +50,9 @@ class SupportLineForm(Form):
     """One thing that a place brings. Without a quantity it is none."""
 
     kind = SelectField(_("What"), choices=choices(SupportKind))
-    title_en = Trimmed(_("More about it, in English"), [TITLE])
-    title_nb = Trimmed(_("More about it, in Norwegian"), [TITLE])
-    quantity = WholeField(_("How many"), [require_quantity, Between(0, 10_000)])
+    title_en = TrimmedField(_("More about it, in English"), [TITLE])
+    title_nb = TrimmedField(_("More about it, in Norwegian"), [TITLE])
+    quantity = WholeField(_("How many"), [require_quantity, InRange(0, 10_000)])
     worth = KronerField(_("What one is worth, in kroner"), [require_worth])
     price = KronerField(_("What the company pays for one"))
     scheme = SelectField(_("Legal basis"))
@@ -122,7 +122,7 @@ class UnusedAidForm(Form):
     amount = EuroSum(
         _("What it did not use, in euro"), [InputRequired(_("Write an amount, or 0 if none."))]
     )
-    reason = Trimmed(_("Why?"), REASON, description=_("The company reads this."))
+    reason = TrimmedField(_("Why?"), REASON, description=_("The company reads this."))
 
     @classmethod
     def about(cls, unused: UnusedAid) -> Self:
@@ -139,7 +139,7 @@ class MoreHoursForm(Form):
 
     number = WholeField(
         _("How many more hours?"),
-        [InputRequired(_("Write a number.")), Between(1, 1_000)],
+        [InputRequired(_("Write a number.")), InRange(1, 1_000)],
     )
     declared = BooleanField(DECLARED_TO_STAFF, validators=[InputRequired(ASK_FIRST)])
     key = NewKey()
@@ -155,7 +155,7 @@ class MoreMonthsForm(MoreHoursForm):
 
     number = WholeField(
         _("How many more months?"),
-        [InputRequired(_("Write a number.")), Between(1, 1_000)],
+        [InputRequired(_("Write a number.")), InRange(1, 1_000)],
     )
 
 
@@ -164,7 +164,7 @@ class DeskForm(Form):
 
     months = WholeField(
         _("For how many months has it had a desk?"),
-        [InputRequired(_("Write a number.")), Between(0, 1_000)],
+        [InputRequired(_("Write a number.")), InRange(0, 1_000)],
         description=_("All months so far. Two desks for a month are two months."),
     )
 

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import date
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.core.wording import N_, Bilingual, Sentence, list_names
 from portal.models import Cohort, Milestone, Participation, Person
 from portal.platform import mail
@@ -130,7 +130,10 @@ def signature_notice(
         N_("%(company)s has signed the agreement of “%(cohort)s”"),
         [N_("%(name)s signed version %(number)s of the agreement for %(company)s.")],
     )
-    signed = {"name": participation.signed_name, "number": present(participation.agreement).number}
+    signed = {
+        "name": participation.signed_name,
+        "number": require_found(participation.agreement).number,
+    }
     values, cohort = sentence_values(participation) | signed, participation.cohort
     readers = dict.fromkeys(people, TAKES_PART) | {each: why_staff(cohort, each) for each in staff}
     return [

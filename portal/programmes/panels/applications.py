@@ -9,7 +9,7 @@ from portal.models import ApplicationState as S
 from portal.programmes.queries import applications as queries
 from portal.programmes.queries.answers import CORRECTION, has_unsent_correction
 from portal.web import files
-from portal.web.panels import Line
+from portal.web.panels import DeskItem
 
 FINISH = N_("Finish the application to “%(call)s”")
 SEND_CORRECTION = N_("Send the correction to “%(call)s”")
@@ -39,7 +39,7 @@ def init_app() -> None:
     files.OWNERS[CORRECTION] = queries.is_own
 
 
-def application_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line | None:
+def application_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem | None:
     """Return the line about one application, if it is one to speak of."""
     state = row.application_state
     if state is S.OFFERED:
@@ -57,7 +57,7 @@ def application_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line | N
     late = state in {S.SUBMITTED, S.IN_REVIEW} and decision_deadline(row) < now
     overdue = ONCE_MORE if again else LATE
     due = None if late or state is S.WAITLISTED else decision_deadline(row)
-    return Line(
+    return DeskItem(
         title=Sentence(FINISH if draft else WAITING, values),
         why=Sentence(overdue if late else WHY[state], values),
         endpoint="programmes.application",
@@ -68,11 +68,11 @@ def application_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line | N
     )
 
 
-def correction_line(row: ResultRow, *, begun: bool) -> Line:
+def correction_line(row: ResultRow, *, begun: bool) -> DeskItem:
     """Return the line about a correction: changed answers to send, or what staff ask for."""
     until = row.correct_by if begun else row.asked_until
     values = sentence_values(row) | {"until": InZone(until, row.zone)}
-    return Line(
+    return DeskItem(
         title=Sentence(SEND_CORRECTION if begun else CORRECT, values),
         why=Sentence(UNSENT if begun else ASKED, values),
         endpoint="programmes.send" if begun else "programmes.application",
@@ -81,10 +81,10 @@ def correction_line(row: ResultRow, *, begun: bool) -> Line:
     )
 
 
-def talk_line(row: ResultRow) -> Line:
+def talk_line(row: ResultRow) -> DeskItem:
     """Return the line that asks an applicant to choose a time for its talk."""
     values = sentence_values(row)
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Choose a time for our talk: “%(call)s”"), values),
         why=Sentence(N_("For %(applicant)s. Times are free now."), values),
         endpoint="programmes.take_interview_time",
@@ -92,10 +92,10 @@ def talk_line(row: ResultRow) -> Line:
     )
 
 
-def own_offer_line(row: ResultRow, *, mine: bool) -> Line:
+def own_offer_line(row: ResultRow, *, mine: bool) -> DeskItem:
     """Return the line about an offered place; it waits for those who may answer."""
     values = sentence_values(row)
-    return Line(
+    return DeskItem(
         title=Sentence(ANSWER if mine else SOMEBODY_ANSWERS, values),
         why=Sentence(OFFER_WHY if mine else NOT_YOURS, values),
         endpoint="programmes.offer" if mine else "programmes.application",

@@ -13,7 +13,7 @@ from portal.programmes.queries.cohort_companies import Cause, causes_of_manager
 from portal.programmes.queries.cohorts import places_of
 from portal.programmes.rules.cohort_needs import Need
 from portal.web import panels
-from portal.web.panels import Line, Panel
+from portal.web.panels import DeskItem, Panel
 
 #: What is said of one company, of several, and what to do.
 CAUSES = {
@@ -62,18 +62,18 @@ def places_of_organisation(
     return Panel(template="programmes/panels/places.html", rank=40, context={"places": places})
 
 
-def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
+def task_lines(*, actor: Actor, now: datetime) -> Iterable[DeskItem]:
     """Return what has closed, is missed, owed and silent at the companies on somebody's desk."""
     if not policy.runs_programmes(actor):
         return []
     return [cause_line(cause) for cause in causes_of_manager(CAUSES, actor=actor, now=now)]
 
 
-def cause_line(cause: Cause) -> Line:
+def cause_line(cause: Cause) -> DeskItem:
     """Return the line about one cause in one cohort."""
     one, several, to_do = CAUSES[cause.need]
     values = {"company": cause.company, "number": cause.number, "cohort": cause.cohort}
-    return Line(
+    return DeskItem(
         title=Sentence(one if cause.number == 1 else several, values),
         why=Sentence(to_do, values),
         endpoint="programmes.cohort",
@@ -82,10 +82,10 @@ def cause_line(cause: Cause) -> Line:
     )
 
 
-def attendance_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+def attendance_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line about a session that was held and of which nobody has said who came."""
     values = {"title": row.title, "cohort": Bilingual.of(row, "name")}
-    return Line(
+    return DeskItem(
         title=Sentence(ATTENDANCE[0], values),
         why=Sentence(ATTENDANCE[1], values),
         endpoint="programmes.attendance",

@@ -14,7 +14,7 @@ from portal.platform import language
 from portal.programmes import policy
 from portal.programmes.queries import desk as queries
 from portal.web import panels
-from portal.web.panels import Line, Panel
+from portal.web.panels import DeskItem, Panel
 
 CHECK = (
     N_("Check one new application"),
@@ -59,14 +59,14 @@ def init_app() -> None:
     hook_into(panels.DESK_PANELS, running_cohorts)
 
 
-def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
+def task_lines(*, actor: Actor, now: datetime) -> Iterable[DeskItem]:
     """Return what calls want of the programme team: one statement."""
     if not policy.runs_programmes(actor):
         return []
     return [line for row in queries.calls_with_tasks(actor) for line in call_lines(row, now=now)]
 
 
-def call_lines(row: ResultRow, *, now: datetime) -> Iterator[Line]:
+def call_lines(row: ResultRow, *, now: datetime) -> Iterator[DeskItem]:
     """Return what one call wants of the team."""
     closed = row.closes_at <= now
     for number, words, endpoint, args in (
@@ -81,10 +81,11 @@ def call_lines(row: ResultRow, *, now: datetime) -> Iterator[Line]:
     over = row.cohort_state in {CohortState.COMPLETED, CohortState.CANCELLED}
     over = over or row.ends_on < language.day_of(now, row.zone)
     if row.free > 0 and row.waiting and not over:
-        yield Line(
+        yield DeskItem(
             title=Sentence(OFFER[0]),
             why=Sentence(
-                OFFER[1], sentence_values(row) | {"free": row.free, "waiting": many(row.waiting)}
+                OFFER[1],
+                sentence_values(row) | {"free": row.free, "waiting": capped_count(row.waiting)},
             ),
             endpoint="programmes.cohort",
             values={"id": row.cohort_id, "_anchor": "waiting"},
@@ -99,11 +100,11 @@ def call_line(
     *,
     to: tuple[str, dict[str, object]],
     waits: bool,
-) -> Line:
+) -> DeskItem:
     """Return a line about a call whose promised day comes nearer."""
-    values = sentence_values(row) | {"number": many(number)}
+    values = sentence_values(row) | {"number": capped_count(number)}
     promised = row.promised_on or row.decision_on
-    return Line(
+    return DeskItem(
         title=Sentence(words[0]) if number == 1 else Sentence(words[1], values),
         why=Sentence(words[2], values),
         endpoint=to[0],
@@ -115,14 +116,14 @@ def call_line(
     )
 
 
-def offer_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+def offer_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line about an offer that ends soon; it waits for the applicant, not for us."""
     values = {
         "applicant": row.applicant_name,
         "call": Bilingual.of(row, "title"),
         "answer_by": InZone(row.expires_at, row.zone),
     }
-    return Line(
+    return DeskItem(
         title=Sentence(EXPIRES[0], values),
         why=Sentence(EXPIRES[1], values),
         endpoint="programmes.assess",
@@ -132,10 +133,10 @@ def offer_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def agreement_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+def agreement_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line about an agreement that a company signs before it can begin."""
     values = {"company": row.display_name, "cohort": Bilingual.of(row, "name")}
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Sign the agreement for “%(cohort)s”"), values),
         why=Sentence(N_("%(company)s has a place there, and has not signed for it yet."), values),
         endpoint="programmes.sign_agreement",
@@ -143,10 +144,10 @@ def agreement_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def history_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+def history_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line about a company that signs once staff know what it was given before."""
     values = {"company": row.display_name, "cohort": Bilingual.of(row, "name")}
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Confirm what %(company)s was given before"), values),
         why=Sentence(N_("Until then it cannot sign for its place in “%(cohort)s”."), values),
         endpoint="aid.account",
@@ -155,13 +156,13 @@ def history_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def unused_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+def unused_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line about a company that left early with aid for all of its cohort."""
     values = {"company": row.display_name, "cohort": Bilingual.of(row, "name")}
     why = N_(
         "The company left “%(cohort)s” early. Enter the unused aid to take back, or 0 if none."
     )
-    return Line(
+    return DeskItem(
         title=Sentence(N_("What did %(company)s not use of its aid?"), values),
         why=Sentence(why, values),
         endpoint="programmes.settle_aid",
@@ -170,11 +171,11 @@ def unused_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def cohort_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+def cohort_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line about a cohort that nobody has started, or completed, though its day came."""
     title, why = COMPLETE if row.has_ended else START
     values = {"cohort": Bilingual.of(row, "name"), "day": row.passed_on}
-    return Line(
+    return DeskItem(
         title=Sentence(title, values),
         why=Sentence(why, values),
         endpoint="programmes.manage_cohort",
@@ -183,11 +184,11 @@ def cohort_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def orphan_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+def orphan_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line about a cohort whose manager has left the team."""
     values = {"person": row.name, "cohort": Bilingual.of(row, "name")}
     why = N_("%(person)s runs no programmes any more. What its companies need is on nobody’s desk.")
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Say who runs “%(cohort)s”"), values),
         why=Sentence(why, values),
         endpoint="programmes.edit_cohort",
@@ -195,11 +196,11 @@ def orphan_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def contact_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+def contact_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line about a call whose contact has left the team."""
     values = {"person": row.name, "call": Bilingual.of(row, "title")}
     why = N_("%(person)s runs no programmes any more. Applicants read no name to ask.")
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Say who answers for “%(call)s”"), values),
         why=Sentence(why, values),
         endpoint="programmes.edit_call",
@@ -207,7 +208,7 @@ def contact_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def many(number: int) -> object:
+def capped_count(number: int) -> object:
     """Return a count, or “99+” above the limit."""
     return number if number <= queries.MANY else f"{queries.MANY}+"
 

@@ -7,7 +7,7 @@ from portal.core.wording import N_, Bilingual, Sentence
 from portal.models import Actor, FigureMoment, ResultRow
 from portal.platform import language
 from portal.programmes.queries.figure_requests import own_token
-from portal.web.panels import Line
+from portal.web.panels import DeskItem
 
 TELL = (
     N_("Tell a few figures of %(company)s"),
@@ -21,12 +21,12 @@ READ = (
 )
 
 
-def answers_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+def answers_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line about figures that companies of a cohort told and nobody has read."""
     values = {
         "company": row.display_name, "number": row.number, "cohort": Bilingual.of(row, "name"),
     }  # fmt: skip
-    return Line(
+    return DeskItem(
         title=Sentence(READ_ONE if row.number == 1 else READ[0], values),
         why=Sentence(READ[1], values),
         endpoint="programmes.cohort_figures",
@@ -35,10 +35,10 @@ def answers_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def request_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+def request_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line about figures that a company is asked for."""
     values = {"company": row.display_name, "day": row.as_of}
-    return Line(
+    return DeskItem(
         title=Sentence(TELL[0], values),
         why=Sentence(TELL_FIRST if row.moment is FigureMoment.START else TELL[1], values),
         endpoint="figures.answer",

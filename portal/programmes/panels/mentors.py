@@ -9,7 +9,7 @@ from portal.models import Actor, ResultRow
 from portal.programmes import policy
 from portal.programmes.queries.mentors import find_own_mentor
 from portal.web import panels
-from portal.web.panels import AdminEntry, Line, Panel
+from portal.web.panels import AdminEntry, DeskItem, Panel
 
 CONFIRM = (N_("Did you meet %(other)s?"), N_("Say whether it took place. It takes one press."))
 MEET = (N_("Time with %(other)s"), N_("What about: %(topic)s"))
@@ -52,7 +52,7 @@ def init_app() -> None:
     hook_into(panels.ADMINISTRATION, ENTRY)
 
 
-def session_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+def session_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line about an hour with a mentor: to be confirmed, under way, or to come."""
     values = {"other": row.display_name if row.is_mentor else row.name, "topic": row.topic}
     over = not row.is_on_or_ahead
@@ -60,7 +60,7 @@ def session_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     heading = Sentence(title, values)
     if not over and row.starts_at <= now:
         heading = Sentence(UNDER_WAY, {"title": heading})
-    return Line(
+    return DeskItem(
         title=heading,
         why=Sentence(why, values),
         endpoint="mentors.session",
@@ -71,10 +71,10 @@ def session_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def unconfirmed_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+def unconfirmed_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line about hours of a mentor of which a side has not said what became of them."""
     values = {"mentor": row.name, "number": row.number}
-    return Line(
+    return DeskItem(
         title=Sentence(UNCONFIRMED[0], values),
         why=Sentence(UNCONFIRMED[1], values),
         endpoint="mentors.mentor",
@@ -83,10 +83,10 @@ def unconfirmed_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def disputed_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+def disputed_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line about an hour of which the two sides say different things."""
     values = {"mentor": row.name, "company": row.display_name}
-    return Line(
+    return DeskItem(
         title=Sentence(DISPUTED[0], values),
         why=Sentence(DISPUTED[1], values),
         endpoint="mentors.session",
@@ -95,11 +95,11 @@ def disputed_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def full_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+def full_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line about a mentor without time; it waits only where too much was agreed."""
     agreed = round(float(row.agreed), 1)
     values = {"mentor": row.name, "agreed": agreed, "offered": row.hours_a_month}
-    return Line(
+    return DeskItem(
         title=Sentence(FULL[0], values),
         why=Sentence(FULL[1], values),
         endpoint="mentors.mentor",
@@ -108,14 +108,14 @@ def full_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def absent_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+def absent_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line about a mentor who is away for a while, or who stopped."""
     values = {
         "mentor": row.name, "away_from": row.away_from, "away_until": row.away_until,
         "companies": list_names(sorted({*row.companies.split("\n")}, key=name_key)),
     }  # fmt: skip
     title, why = STOPPED if row.ended_on else AWAY
-    return Line(
+    return DeskItem(
         title=Sentence(title, values),
         why=Sentence(why, values),
         endpoint="mentors.index" if row.ended_on else "mentors.mentor",

@@ -4,7 +4,7 @@ from datetime import datetime
 
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.models import Actor, ResultRow
-from portal.web.panels import Line
+from portal.web.panels import DeskItem
 
 BY_TEAM = (N_("Answer %(applicant)s"), N_("They wrote about their application to “%(call)s”."))
 BY_APPLICANT = (
@@ -13,12 +13,12 @@ BY_APPLICANT = (
 )
 
 
-def message_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+def message_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line about an application about which an answer is owed."""
     ours = actor.belongs_to(row.organisation_id)
     title, why = BY_APPLICANT if ours else BY_TEAM
     values = {"applicant": row.applicant_name, "call": Bilingual.of(row, "title")}
-    return Line(
+    return DeskItem(
         title=Sentence(title, values),
         why=Sentence(why, values),
         endpoint="programmes.application" if ours else "programmes.assess",

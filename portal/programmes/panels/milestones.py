@@ -12,7 +12,7 @@ from portal.programmes import policy
 from portal.programmes.queries import desk
 from portal.programmes.rules.cohorts import MILESTONE_NEAR
 from portal.web import panels
-from portal.web.panels import Line, Panel
+from portal.web.panels import DeskItem, Panel
 
 READ = (N_("Read %(company)s’s milestone"), N_("“%(title)s” waits for your answer."))
 MISSED = (
@@ -27,7 +27,7 @@ def init_app() -> None:
     hook_into(panels.DESK_PANELS, own_place)
 
 
-def milestone_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+def milestone_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line about one milestone: to be read by staff, or reached by its company."""
     values = {"company": row.display_name, "title": row.title, "due": row.due_on}
     submitted = row.milestone_state is MilestoneState.SUBMITTED
@@ -35,7 +35,7 @@ def milestone_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     words = READ if submitted else MISSED if missed else REACH
     near = row.due_on <= today(now=now) + MILESTONE_NEAR
     ends = datetime.combine(row.due_on, time(23, 59), ZoneInfo(language.zone()))
-    return Line(
+    return DeskItem(
         title=Sentence(words[0], values),
         why=Sentence(words[1], values),
         endpoint="programmes.milestone",

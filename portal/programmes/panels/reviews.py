@@ -4,7 +4,7 @@ from datetime import datetime
 
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.models import Actor, ResultRow
-from portal.web.panels import Line
+from portal.web.panels import DeskItem
 
 ASKED = (N_("Would you read applications?"), N_("“%(call)s”. Say how many, or that you cannot."))
 IN = (N_("Your reviews are in"), N_("“%(call)s”. You can change them until the team has decided."))
@@ -18,12 +18,12 @@ READ = (N_("Read %(number)s applications"), N_("“%(call)s”. They wait for yo
 WAIT_FOR_TEAM = N_("“%(call)s”. Reviewers wait to hear whether they may read on.")
 
 
-def review_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+def review_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line about a stage in which somebody owes an answer or reviews, or gave them."""
     values = {"call": Bilingual.of(row, "title"), "number": row.unread}
     if row.stands_by or (row.changeable and not row.unread):
         done, why = SAID_YES if row.stands_by else IN
-        return Line(
+        return DeskItem(
             title=Sentence(done),
             why=Sentence(why, values),
             endpoint="programmes.reviews",
@@ -32,7 +32,7 @@ def review_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     title, why = READ if row.unread else ASKED
     if row.unread == 1:
         title, why = READ_ONE, ONE_WAITS
-    return Line(
+    return DeskItem(
         title=Sentence(title, values),
         why=Sentence(why, values),
         endpoint="programmes.reviews" if row.unread else "programmes.accept_reviewing",
@@ -42,9 +42,9 @@ def review_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def ties_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
+def ties_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line that asks the team to judge the ties that reviews wait for."""
-    return Line(
+    return DeskItem(
         title=Sentence(N_("Conflicts of interest to judge: %(number)s"), {"number": row.ties}),
         why=Sentence(WAIT_FOR_TEAM, {"call": Bilingual.of(row, "title")}),
         endpoint="programmes.reviewers",

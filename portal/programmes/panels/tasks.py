@@ -55,10 +55,10 @@ from portal.programmes.queries.support import (
     select_unused_aid,
 )
 from portal.web import panels
-from portal.web.panels import Line
+from portal.web.panels import DeskItem
 
 #: For each subject: what it selects for somebody, if anything, and the line about one row.
-SUBJECTS: Mapping[str, tuple[Callable[..., Any], Callable[..., Line | None]]] = {
+SUBJECTS: Mapping[str, tuple[Callable[..., Any], Callable[..., DeskItem | None]]] = {
     "application": (select_live_applications, application_line),
     "offer": (select_ending_offers, offer_line),
     "agreement": (select_agreements_to_sign, agreement_line),
@@ -87,7 +87,7 @@ def init_app() -> None:
     hook_into(panels.DESK, task_lines)
 
 
-def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
+def task_lines(*, actor: Actor, now: datetime) -> Iterable[DeskItem]:
     """Return what waits for somebody, and what comes next: one statement."""
     selected = {name: select(actor, now=now) for name, (select, _line) in SUBJECTS.items()}
     rows = read_together(

@@ -15,7 +15,6 @@ from portal.programmes.presentation.funder_reports import (
     SECTIONS,
     UNITS,
     changes_in,
-    choose,
     days_of_last,
     describe_gaps,
     disclosed_numbers,
@@ -23,11 +22,12 @@ from portal.programmes.presentation.funder_reports import (
     explain_number,
     head_changes,
     headings,
-    is_told,
     list_rows,
+    localized_name,
     name_change,
     name_number,
     sections_of,
+    shows_value,
     write_change,
     write_coverage,
     write_number,
@@ -119,7 +119,7 @@ def write_workbook(
     book = [[translate(N_("What")), translate(N_("What it means"))]]
     for section in sections:
         for number, text in disclosed_numbers(section, earlier):
-            cells = cells_of(number, text) if is_told(text) else ("", text, "")
+            cells = cells_of(number, text) if shows_value(text) else ("", text, "")
             first.append([translate(SECTIONS[section.key]), name_number(number), *cells])
             book.append([name_number(number), explain_number(number)])
     first += [[translate(N_("Method and gaps")), gap] for gap in describe_gaps(report)]
@@ -220,7 +220,7 @@ def write_document(
 def name_programme(report: FunderReport) -> str:
     """Return what a programme is called; in a report that was handed over, as it was then."""
     stored = report.content.get("programme")
-    return choose(stored) if stored else str(localized_text(report.programme, "name"))
+    return localized_name(stored) if stored else str(localized_text(report.programme, "name"))
 
 
 def document_part(
@@ -230,7 +230,7 @@ def document_part(
     numbers = [
         {
             "name": name_number(number), "means": explain_number(number), "value": text,
-            "covers": write_coverage(number, exactly=False) if is_told(text) else "",
+            "covers": write_coverage(number, exactly=False) if shows_value(text) else "",
         }
         for number, text in disclosed_numbers(section, earlier)
     ]  # fmt: skip

@@ -213,7 +213,7 @@ def days_of_last(report: FunderReport) -> Mapping[str, str]:
 
 def name_number(number: ReportNumber | ChangedNumber) -> str:
     """Return what a number is called."""
-    return choose(number.name) if number.name else translate(NUMBERS[number.key][0])
+    return localized_name(number.name) if number.name else translate(NUMBERS[number.key][0])
 
 
 def name_change(change: ChangedNumber) -> str:
@@ -222,7 +222,7 @@ def name_change(change: ChangedNumber) -> str:
     return translate(N_("%(name)s, at the start"), name=name) if change.at_start else name
 
 
-def choose(names: Mapping[str, str]) -> str:
+def localized_name(names: Mapping[str, str]) -> str:
     """Return a name in the reader's language, or in the other where it has none."""
     return names.get(language.current()) or next(filter(None, names.values()), "")
 
@@ -270,7 +270,7 @@ def write_coverage(number: ReportNumber, *, exactly: bool = True) -> str:
 def write_cell(column: str, value: Any) -> object:
     """Put a cell of a list into words; numbers and days stay what they are."""
     if isinstance(value, Mapping):
-        return choose(value)
+        return localized_name(value)
     if column in STATES:
         return translate(STATES[column].of(value).label)
     if column in WORDS:
@@ -311,7 +311,7 @@ def write_for_funder(number: ReportNumber, earlier: Mapping[str, Sequence[Shares
     return f"{translate(NOT_TOLD)} → {write_value(number.value, number.unit)}"
 
 
-def is_told(text: str) -> bool:
+def shows_value(text: str) -> bool:
     """Tell whether the text of a number for funders has its value."""
     return text != translate(NOT_DISCLOSED)
 

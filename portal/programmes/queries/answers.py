@@ -10,7 +10,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Select, and_, select
 from sqlalchemy.orm import joinedload, load_only, raiseload
 
-from portal.core.errors import Missing, present
+from portal.core.errors import Missing, require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -273,7 +273,7 @@ def application_question(id: UUID, key: str, *, actor: Actor) -> ApplicationQues
         .where(is_answered_by(application))
         .where(Question.key == key, Question.kind.not_in((QuestionKind.FILE, QuestionKind.ROWS)))
     )
-    question = present(db.session.scalar(statement.options(raiseload("*"))))
+    question = require_found(db.session.scalar(statement.options(raiseload("*"))))
     return ApplicationQuestion(application, question)
 
 

@@ -8,7 +8,7 @@ from sqlalchemy import ColumnElement, Select, and_, case, func, or_, select
 from sqlalchemy.orm import joinedload, raiseload
 from sqlalchemy.orm.interfaces import ORMOption
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     LIVE_STATES,
@@ -145,7 +145,9 @@ def with_open_offer(actor: Actor) -> Select[Application]:
 def application_with_call(id: UUID, *, actor: Actor) -> Application:
     """Return an application with its call and organisation. Raises Missing otherwise."""
     statement = Application.visible_to(actor).where(Application.id == id)
-    return present(db.session.scalar(statement.options(*call_and_organisation(), raiseload("*"))))
+    return require_found(
+        db.session.scalar(statement.options(*call_and_organisation(), raiseload("*")))
+    )
 
 
 def application_with_history(id: UUID, *, actor: Actor) -> Application:
@@ -160,7 +162,7 @@ def application_with_history(id: UUID, *, actor: Actor) -> Application:
         decisions.joinedload(ApplicationDecision.approved_by).load_only(Person.name),
     )
     whole = statement.options(*call_and_organisation(), *history)
-    return present(db.session.scalars(whole).unique().one_or_none())
+    return require_found(db.session.scalars(whole).unique().one_or_none())
 
 
 def call_and_organisation() -> Sequence[ORMOption]:
@@ -231,7 +233,7 @@ def may_see(id: UUID, *, actor: Actor | None) -> bool:
 def still_assesses(person: Person, application: Application, *, now: datetime) -> bool:
     """Tell whether somebody of the team decides on an application, with no conflict in the way."""
     actor = actor_of(person, now=now)
-    return policy.assesses(actor, application) and may_see(application.id, actor=actor)
+    return policy.assesses_application(actor, application) and may_see(application.id, actor=actor)
 
 
 def is_own(id: UUID, *, actor: Actor | None) -> bool:
@@ -246,7 +248,7 @@ def is_own(id: UUID, *, actor: Actor | None) -> bool:
 def any_application(id: UUID) -> Application:
     """Return an application without a permission check, for jobs."""
     statement = select(Application).where(Application.id == id)
-    return present(db.session.scalar(statement.options(*call_and_organisation())))
+    return require_found(db.session.scalar(statement.options(*call_and_organisation())))
 
 
 def drafts_to_lapse(*, now: datetime) -> Sequence[UUID]:

@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Select, or_, select
 from sqlalchemy.orm import Load, joinedload, load_only, raiseload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     LIVE_STATES,
@@ -49,14 +49,14 @@ def call_at(slug: str, *, actor: Actor | None) -> Call:
 def one_call(statement: Select[Call]) -> Call:
     """Return a call with what every page tells of it. Raises Missing when there is none."""
     whole = (joinedload(Call.programme), joinedload(Call.cohort), joinedload(Call.contact))
-    return present(db.session.scalar(statement.options(*whole)))
+    return require_found(db.session.scalar(statement.options(*whole)))
 
 
 def criterion(id: UUID, *, actor: Actor) -> Criterion:
     """Return one term of a call that this person may see. Raises Missing otherwise."""
     seen = Call.visible_to(actor).with_only_columns(Call.id)
     statement = select(Criterion).where(Criterion.id == id, Criterion.call_id.in_(seen))
-    return present(db.session.scalar(statement.options(joinedload(Criterion.call))))
+    return require_found(db.session.scalar(statement.options(joinedload(Criterion.call))))
 
 
 def criteria(call: Call) -> Sequence[Criterion]:

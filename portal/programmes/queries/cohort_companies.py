@@ -41,7 +41,7 @@ from portal.programmes.queries.company_needs import (
     latest,
     mentor_hours,
     needed_since,
-    signs,
+    signs_of_life,
     urgency,
 )
 from portal.programmes.queries.programmes import is_up_to
@@ -232,7 +232,7 @@ def select_companies(cohort: Cohort, *, actor: Actor) -> AnySelect:
             Participation.organisation_id, Organisation.display_name, Organisation.slug,
             Person.name.label("responsible"), Programme.name_en, Programme.name_nb,
             newcomers.label("newcomers"),
-            *(latest(moments).label(sign.value) for sign, moments in signs(actor).items()),
+            *(latest(moments).label(sign.value) for sign, moments in signs_of_life(actor).items()),
             first_day_owed().label("figures_due_on"),
             closed_since().label("closed_on"),
             *(column.label(name) for name, column in mentor_hours().items()),

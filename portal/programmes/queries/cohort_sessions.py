@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import exists, func, or_, select
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -39,7 +39,7 @@ def cohort_session(id: UUID, *, actor: Actor) -> CohortSession:
     whole = statement.options(
         cohort.joinedload(Cohort.programme), cohort.joinedload(Cohort.manager)
     )
-    return present(db.session.scalar(whole))
+    return require_found(db.session.scalar(whole))
 
 
 def same_session(cohort: Cohort, **words: object) -> CohortSession | None:

@@ -10,7 +10,7 @@ from sqlalchemy.orm import joinedload, raiseload
 from sqlalchemy.orm.interfaces import ORMOption
 
 from portal.aid.queries.accounts import has_known_worth
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -54,7 +54,7 @@ def cohort(id: UUID, *, actor: Actor) -> Cohort:
     visible = Cohort.visible_to(actor) if sees_all(actor) else select(Cohort).where(seen)
     statement = visible.where(Cohort.id == id)
     whole = statement.options(joinedload(Cohort.programme), joinedload(Cohort.manager))
-    return present(db.session.scalar(whole))
+    return require_found(db.session.scalar(whole))
 
 
 def sees_all(actor: Actor) -> bool:
@@ -130,7 +130,7 @@ def waiting_applications(cohort: Cohort, *, actor: Actor) -> Sequence[ResultRow]
 def participation(id: UUID, *, actor: Actor) -> Participation:
     """Return how a company takes part, with its cohort. Raises Missing otherwise."""
     statement = Participation.visible_to(actor).where(Participation.id == id)
-    return present(db.session.scalar(statement.options(*with_cohort_and_company())))
+    return require_found(db.session.scalar(statement.options(*with_cohort_and_company())))
 
 
 def places_of(organisation: Organisation, *, actor: Actor) -> Sequence[ResultRow]:
@@ -210,7 +210,7 @@ def company_to_notify(participation: Participation, *, now: datetime) -> Sequenc
 def lock_cohort(id: UUID) -> Cohort:
     """Return a cohort, locked: whoever changes its waiting list goes through here."""
     statement = select(Cohort).where(Cohort.id == id).with_for_update()
-    return present(db.session.scalar(statement.execution_options(populate_existing=True)))
+    return require_found(db.session.scalar(statement.execution_options(populate_existing=True)))
 
 
 def lock_participation(application: Application) -> Participation | None:

@@ -133,7 +133,7 @@ def closed_since() -> ColumnElement[date]:
     )
 
 
-def signs(actor: Actor) -> Mapping[SignOfLife, Select[object]]:
+def signs_of_life(actor: Actor) -> Mapping[SignOfLife, Select[object]]:
     """Select, for each kind of sign, the moments at which a company was heard of."""
     own = Participation.id
     is_held = MentorSession.state == SessionState.HELD
@@ -189,7 +189,7 @@ def latest(moments: Select[object]) -> ScalarSelect[object]:
 
 def silent_since(last: date, *, actor: Actor) -> ColumnElement[date]:
     """Return since when nothing is heard of a company, if that is since a day or longer."""
-    by_sign = dict(signs(actor))
+    by_sign = dict(signs_of_life(actor))
     talks = by_sign.pop(SignOfLife.TALK)  # these have a day, the others a moment
     each_latest = [
         select(latest(moments).label("at")).correlate(Participation) for moments in by_sign.values()

@@ -8,7 +8,7 @@ from uuid import UUID
 
 from sqlalchemy import ColumnElement, and_, func, select
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Application,
@@ -79,7 +79,7 @@ def comments_for_applicant(application: Application) -> Comments:
     is_assessed = application.state is ApplicationState.IN_REVIEW
     if decision is None or is_assessed or decision.outcome is Outcome.ADVANCE:
         return {}
-    approved_at = present(decision.approved_at or decision.published_at)
+    approved_at = require_found(decision.approved_at or decision.published_at)
     return shared_comments([application.id], before=approved_at).get(application.id, {})
 
 

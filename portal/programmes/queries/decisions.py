@@ -8,7 +8,7 @@ from sqlalchemy import ScalarSelect, Select, and_, func, select
 from sqlalchemy.orm import joinedload, raiseload
 from sqlalchemy.orm.interfaces import ORMOption
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     PENDING_DECISIONS,
@@ -79,7 +79,7 @@ def checklist(application: Application) -> Checklist:
 def decision(id: UUID, *, actor: Actor) -> ApplicationDecision:
     """Return a decision with its application. Raises Missing otherwise."""
     statement = ApplicationDecision.visible_to(actor).where(ApplicationDecision.id == id)
-    return present(db.session.scalar(statement.options(*with_application_and_people())))
+    return require_found(db.session.scalar(statement.options(*with_application_and_people())))
 
 
 def with_application_and_people() -> Sequence[ORMOption]:
@@ -161,7 +161,7 @@ def approved_decisions(id: UUID, *, actor: Actor) -> ApprovedDecisions:
     """Return a call with its approved decisions that this person may publish."""
     whole = (joinedload(Call.programme), joinedload(Call.cohort), joinedload(Call.contact))
     statement = Call.visible_to(actor).where(Call.id == id)
-    call = present(db.session.scalar(statement.options(*whole)))
+    call = require_found(db.session.scalar(statement.options(*whole)))
     decisions = decisions_about(call, DecisionState.APPROVED, actor=actor).limit(500)
     in_cohort = select(Participation.organisation_id).filter_by(cohort_id=call.cohort_id)
     is_placed, is_offered = (

@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import Select, and_, select
 from sqlalchemy.orm import joinedload, load_only
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.core.wording import Sentence
 from portal.extensions import db
 from portal.models import (
@@ -55,7 +55,7 @@ def extension(id: UUID, *, actor: Actor) -> DeadlineExtension:
         DeadlineExtension.id == id, DeadlineExtension.call_id.in_(seen)
     )
     around = joinedload(DeadlineExtension.call), joinedload(DeadlineExtension.organisation)
-    return present(db.session.scalar(statement.options(*around)))
+    return require_found(db.session.scalar(statement.options(*around)))
 
 
 def sent_since(call: Call) -> Collection[UUID]:

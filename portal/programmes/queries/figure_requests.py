@@ -12,7 +12,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Mapped, aliased, contains_eage
 from sqlalchemy.orm.interfaces import ORMOption
 
 from portal.core.dates import months_after
-from portal.core.errors import Missing, present
+from portal.core.errors import Missing, require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -82,7 +82,7 @@ def figure_request(id: UUID, *, actor: Actor) -> FigureRequest:
     statement = FigureRequest.visible_to(actor).where(
         FigureRequest.id == id, ~FigureRequest.application.has(is_forgotten())
     )
-    return present(db.session.scalar(statement.options(*with_company())))
+    return require_found(db.session.scalar(statement.options(*with_company())))
 
 
 def source_of_answer(request: FigureRequest) -> str:
@@ -117,7 +117,7 @@ def request_to_move(id: UUID, move: str, *, actor: Actor) -> RequestMove:
 def any_request(id: UUID) -> FigureRequest:
     """Return a request for figures without a check of visibility: for jobs and signed links."""
     statement = select(FigureRequest).where(FigureRequest.id == id)
-    return present(db.session.scalar(statement.options(*with_company())))
+    return require_found(db.session.scalar(statement.options(*with_company())))
 
 
 def link_purposes(request: FigureRequest) -> Iterator[str]:
@@ -301,7 +301,7 @@ def unasked_figures_of_end(request: FigureRequest) -> Sequence[Figure]:
     """Return what the programme asks at the end and a request of that moment lacks."""
     if request.moment is not FigureMoment.END:
         return ()
-    plan = plan_of(present(request.participation).cohort.programme_id)
+    plan = plan_of(require_found(request.participation).cohort.programme_id)
     at_end = [each.figure for each in plan if each.figure and each.at_end]
     return [figure for figure in at_end if figure not in request.figures]
 

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from sqlalchemy import or_, select
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -224,7 +224,7 @@ def next_amount(request: FigureRequest, figure_id: UUID) -> ResultRow | None:
     later = (
         select(FigureRequest.as_of, hundredths.label("hundredths"), told_at.label("told_at"))
         .join(Figure, Figure.id == figure_id)
-        .where(is_of(request.participation or present(request.application)))
+        .where(is_of(request.participation or require_found(request.application)))
         .where(FigureRequest.as_of > request.as_of, hundredths.is_not(None))
         .order_by(FigureRequest.as_of)
     )

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from sqlalchemy import select
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import Actor, Figure, FigureValue, PlannedFigure, Programme
 
@@ -16,7 +16,7 @@ MOST = 200
 
 def figure(id: UUID, *, actor: Actor) -> Figure:
     """Return a figure of the dictionary, which everybody may see. Raises Missing."""
-    return present(db.session.get(Figure, id))
+    return require_found(db.session.get(Figure, id))
 
 
 @dataclass(frozen=True)

@@ -9,7 +9,7 @@ from sqlalchemy import exists, func, select, union_all
 from sqlalchemy.orm import joinedload, load_only
 
 from portal.aid.queries.ledger import join_organisation, links_and_merges
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -45,7 +45,7 @@ def any_report(id: UUID) -> FunderReport | None:
 def report(id: UUID, *, actor: Actor) -> FunderReport:
     """Return a report with its programme. Raises Missing otherwise."""
     statement = FunderReport.visible_to(actor).where(FunderReport.id == id)
-    return present(db.session.scalar(statement.options(joinedload(FunderReport.programme))))
+    return require_found(db.session.scalar(statement.options(joinedload(FunderReport.programme))))
 
 
 def reports(programme: Programme, *, actor: Actor) -> Sequence[FunderReport]:
@@ -176,9 +176,9 @@ def budget(programme: Programme) -> Sequence[ResultRow]:
 def budget_line(id: UUID, *, actor: Actor) -> BudgetLine:
     """Return a line of a budget with its programme. Raises Missing otherwise."""
     if not actor.works_on(StaffRole.PROGRAMMES):
-        return present(None)
+        return require_found(None)
     statement = select(BudgetLine).where(BudgetLine.id == id)
-    return present(db.session.scalar(statement.options(joinedload(BudgetLine.programme))))
+    return require_found(db.session.scalar(statement.options(joinedload(BudgetLine.programme))))
 
 
 def is_paid(line: BudgetLine, text: str, spent_on: date, *, amount: int) -> bool:

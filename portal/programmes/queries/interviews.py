@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import Actor, Application, ApplicationState, Call, CallStage, InterviewTime
 
@@ -26,7 +26,7 @@ def time(id: UUID, *, actor: Actor) -> InterviewTime:
     """Return one time with its stage. Raises Missing otherwise."""
     statement = InterviewTime.visible_to(actor).where(InterviewTime.id == id)
     stage = joinedload(InterviewTime.stage).joinedload(CallStage.call).joinedload(Call.contact)
-    return present(db.session.scalar(statement.options(stage)))
+    return require_found(db.session.scalar(statement.options(stage)))
 
 
 def free_times(application: Application, *, now: datetime) -> Sequence[InterviewTime]:
@@ -76,4 +76,4 @@ def lock_time(id: UUID, *, stage_id: UUID | None) -> InterviewTime:
         InterviewTime.id == id, InterviewTime.stage_id == stage_id
     )
     fresh = statement.with_for_update().execution_options(populate_existing=True)
-    return present(db.session.scalar(fresh))
+    return require_found(db.session.scalar(fresh))

@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import Row, func, select
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -88,7 +88,9 @@ class DraftedDecisions:
 def drafted_decisions(id: UUID, *, actor: Actor) -> DraftedDecisions:
     """Return a call with what others prepared and this person may approve."""
     whole = (joinedload(Call.programme), joinedload(Call.cohort), joinedload(Call.contact))
-    call = present(db.session.scalar(Call.visible_to(actor).where(Call.id == id).options(*whole)))
+    call = require_found(
+        db.session.scalar(Call.visible_to(actor).where(Call.id == id).options(*whole))
+    )
     statement = decisions_about(call, DecisionState.DRAFT, actor=actor)
     by_others = statement.where(ApplicationDecision.prepared_by_id != actor.id)
     decisions = db.session.scalars(by_others.limit(MOST)).all()

@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement, Select, and_, func, or_, select
 from sqlalchemy.orm import joinedload
 from sqlalchemy.orm.interfaces import ORMOption
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -94,7 +94,7 @@ def with_both_sides() -> Sequence[ORMOption]:
 def session(id: UUID, *, actor: Actor) -> MentorSession:
     """Return an hour with a mentor. Raises Missing otherwise."""
     statement = MentorSession.visible_to(actor).where(MentorSession.id == id)
-    return present(db.session.scalar(statement.options(*with_both_sides())))
+    return require_found(db.session.scalar(statement.options(*with_both_sides())))
 
 
 def session_to_book(id: UUID, *, actor: Actor) -> MentorSession:
@@ -112,7 +112,7 @@ def session_to_book(id: UUID, *, actor: Actor) -> MentorSession:
     statement = select(MentorSession).where(
         MentorSession.id == id, or_(MentorSession.id.in_(visible), taken)
     )
-    return present(db.session.scalar(statement.options(*with_both_sides())))
+    return require_found(db.session.scalar(statement.options(*with_both_sides())))
 
 
 @dataclass(frozen=True)

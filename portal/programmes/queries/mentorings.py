@@ -8,7 +8,7 @@ from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import joinedload
 from sqlalchemy.orm.interfaces import ORMOption
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -44,7 +44,7 @@ def with_both_sides() -> Sequence[ORMOption]:
 def mentoring(id: UUID, *, actor: Actor) -> Mentoring:
     """Return a mentor with a company. Raises Missing otherwise."""
     statement = Mentoring.visible_to(actor).where(Mentoring.id == id)
-    return present(db.session.scalar(statement.options(*with_both_sides())))
+    return require_found(db.session.scalar(statement.options(*with_both_sides())))
 
 
 def mentorings_of_company(participation: Participation, *, actor: Actor) -> Sequence[Mentoring]:

@@ -22,7 +22,7 @@ from sqlalchemy import (
 from sqlalchemy.orm import aliased, joinedload, selectinload
 from sqlalchemy.orm.interfaces import ORMOption
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -89,13 +89,13 @@ def with_person_and_skills() -> Sequence[ORMOption]:
 def mentor(id: UUID, *, actor: Actor) -> Mentor:
     """Return a mentor. Raises Missing otherwise."""
     statement = Mentor.visible_to(actor).where(Mentor.id == id)
-    return present(db.session.scalar(statement.options(*with_person_and_skills())))
+    return require_found(db.session.scalar(statement.options(*with_person_and_skills())))
 
 
 def own_mentor(*, actor: Actor) -> Mentor:
     """Return somebody as the mentor that they are. Raises Missing for who is none."""
     statement = select(Mentor).where(Mentor.person_id == actor.id, Mentor.ended_on.is_(None))
-    return present(db.session.scalar(statement.options(joinedload(Mentor.person))))
+    return require_found(db.session.scalar(statement.options(joinedload(Mentor.person))))
 
 
 def find_own_mentor(*, actor: Actor) -> Row[UUID, datetime | None] | None:

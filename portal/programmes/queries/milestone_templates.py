@@ -6,7 +6,7 @@ from uuid import UUID
 
 from sqlalchemy import ColumnElement, select
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -26,7 +26,7 @@ def template(id: UUID, *, actor: Actor) -> MilestoneTemplate:
     statement = select(MilestoneTemplate).where(
         MilestoneTemplate.id == id, MilestoneTemplate.programme_id.in_(seen)
     )
-    return present(db.session.scalar(statement))
+    return require_found(db.session.scalar(statement))
 
 
 def templates(programme_id: UUID) -> Sequence[MilestoneTemplate]:

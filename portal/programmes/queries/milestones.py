@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement, and_, exists, or_, select, union_all
 from sqlalchemy.orm import joinedload
 from sqlalchemy.orm.interfaces import ORMOption
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -41,12 +41,12 @@ NEAR = "milestone-near"
 def milestone(id: UUID, *, actor: Actor) -> Milestone:
     """Return a milestone with its company and cohort. Raises Missing otherwise."""
     statement = Milestone.visible_to(actor).where(Milestone.id == id)
-    return present(db.session.scalar(statement.options(*with_company_and_cohort())))
+    return require_found(db.session.scalar(statement.options(*with_company_and_cohort())))
 
 
 def any_milestone(id: UUID) -> Milestone:
     """Return a milestone without a permission check, for jobs."""
-    return present(
+    return require_found(
         db.session.scalar(
             select(Milestone).where(Milestone.id == id).options(*with_company_and_cohort())
         )

@@ -8,7 +8,7 @@ from sqlalchemy import ColumnElement, Select, exists, func, or_, select
 from sqlalchemy.orm import aliased, joinedload
 from sqlalchemy.orm.interfaces import ORMOption
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -37,7 +37,7 @@ def offer(application_id: UUID, *, actor: Actor) -> Offer:
     """Return the latest offer to an applicant, whatever became of it. Raises Missing otherwise."""
     statement = Offer.visible_to(actor).where(Offer.application_id == application_id)
     latest = statement.order_by(Offer.offered_at.desc(), Offer.id.desc()).limit(1)
-    return present(db.session.scalar(latest.options(*with_application_and_cohort())))
+    return require_found(db.session.scalar(latest.options(*with_application_and_cohort())))
 
 
 def with_application_and_cohort() -> Sequence[ORMOption]:
@@ -176,7 +176,7 @@ def offers_to_remind(*, now: datetime) -> Sequence[UUID]:
 
 def any_offer(id: UUID) -> Offer:
     """Return an offer without a permission check, for jobs."""
-    return present(
+    return require_found(
         db.session.scalar(
             select(Offer).where(Offer.id == id).options(*with_application_and_cohort())
         )

@@ -4,20 +4,20 @@ from uuid import UUID
 
 from sqlalchemy import select
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import CompanyRecord, Organisation
 
 
 def organisation(id: UUID) -> Organisation:
     """Return an organisation. Raises Missing otherwise."""
-    return present(db.session.get(Organisation, id))
+    return require_found(db.session.get(Organisation, id))
 
 
 def lock_organisation(id: UUID) -> Organisation:
     """Return an organisation, locked so that nobody else begins to apply for it meanwhile."""
     statement = select(Organisation).where(Organisation.id == id).with_for_update(key_share=True)
-    return present(db.session.scalar(statement))
+    return require_found(db.session.scalar(statement))
 
 
 def company_record(organisation_id: UUID) -> CompanyRecord | None:

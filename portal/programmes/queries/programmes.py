@@ -9,7 +9,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Row, Select, exists, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, joinedload, raiseload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -37,19 +37,21 @@ from portal.programmes.audit_actions import ProgrammeAction
 
 def programme(id: UUID, *, actor: Actor) -> Programme:
     """Return one programme that this person may see. Raises Missing otherwise."""
-    return present(db.session.scalar(Programme.visible_to(actor).where(Programme.id == id)))
+    return require_found(db.session.scalar(Programme.visible_to(actor).where(Programme.id == id)))
 
 
 def lock_programme(id: UUID) -> Programme:
     """Lock and return a programme, to serialise changes to its templates and requirements."""
-    return present(db.session.scalar(select(Programme).where(Programme.id == id).with_for_update()))
+    return require_found(
+        db.session.scalar(select(Programme).where(Programme.id == id).with_for_update())
+    )
 
 
 def cohort(id: UUID, *, actor: Actor) -> Cohort:
     """Return one cohort with its programme and its manager. Raises Missing otherwise."""
     statement = Cohort.visible_to(actor).where(Cohort.id == id)
     whole = statement.options(joinedload(Cohort.programme), joinedload(Cohort.manager))
-    return present(db.session.scalar(whole))
+    return require_found(db.session.scalar(whole))
 
 
 def cohort_for_file(id: UUID, _kind: str, *, actor: Actor) -> Cohort:

@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -65,7 +65,9 @@ def current_programmes() -> Sequence[ResultRow]:
 
 def programme(slug: str, *, actor: Actor | None) -> Programme:
     """Return a programme by its address. Raises Missing otherwise."""
-    return present(db.session.scalar(Programme.visible_to(actor).where(Programme.slug == slug)))
+    return require_found(
+        db.session.scalar(Programme.visible_to(actor).where(Programme.slug == slug))
+    )
 
 
 def calls_of(programme: Programme) -> Sequence[Call]:

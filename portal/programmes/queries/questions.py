@@ -9,7 +9,7 @@ from sqlalchemy import Select, func, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from portal.core import clock
-from portal.core.errors import Missing, present
+from portal.core.errors import Missing, require_found
 from portal.extensions import db
 from portal.models import Actor, Call, FormState, FormVersion, Question, QuestionKind, Section
 from portal.programmes.queries import calls
@@ -50,7 +50,7 @@ def section(id: UUID, *, actor: Actor) -> Section:
     seen = FormVersion.visible_to(actor).with_only_columns(FormVersion.id)
     statement = select(Section).where(Section.id == id, Section.form_version_id.in_(seen))
     up = joinedload(Section.form).joinedload(FormVersion.call)
-    return present(db.session.scalar(statement.options(up)))
+    return require_found(db.session.scalar(statement.options(up)))
 
 
 def question(id: UUID, *, actor: Actor) -> Question:
@@ -58,7 +58,7 @@ def question(id: UUID, *, actor: Actor) -> Question:
     seen = FormVersion.visible_to(actor).with_only_columns(FormVersion.id)
     statement = select(Question).where(Question.id == id, Question.form_version_id.in_(seen))
     up = joinedload(Question.section).joinedload(Section.form).joinedload(FormVersion.call)
-    return present(db.session.scalar(statement.options(up)))
+    return require_found(db.session.scalar(statement.options(up)))
 
 
 def shown_form(call: Call, *, actor: Actor, now: datetime) -> FormVersion | None:

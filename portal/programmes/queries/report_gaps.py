@@ -6,7 +6,7 @@ from portal.aid.queries.accounts import has_no_aid
 from portal.extensions import db
 from portal.models import Cohort, Participation, Programme
 from portal.platform import cluster
-from portal.programmes.queries.report_sections import Period, places
+from portal.programmes.queries.report_sections import Period, cohort_places
 
 
 def count_places_without_aid(programme: Programme, period: Period) -> int:
@@ -16,7 +16,7 @@ def count_places_without_aid(programme: Programme, period: Period) -> int:
     """
     statement = select(Participation.id).join(Participation.cohort)
     unknown = db.session.scalars(statement.where(Cohort.programme_id == programme.id, has_no_aid()))
-    began = {row.id for row in places(programme, period) if row.joined_on >= period.from_on}
+    began = {row.id for row in cohort_places(programme, period) if row.joined_on >= period.from_on}
     return len(began.intersection(unknown))
 
 
@@ -24,7 +24,7 @@ def has_unrecorded_days(programme: Programme, period: Period) -> bool:
     """Tell whether a cohort ran in a time before it was entered here."""
     entered_on = cluster.day_of(Cohort.created_at)
     statement = select(Cohort.id).where(
-        Cohort.id.in_({row.cohort_id for row in places(programme, period)}),
+        Cohort.id.in_({row.cohort_id for row in cohort_places(programme, period)}),
         Cohort.starts_on < entered_on,
         entered_on > period.from_on,
     )
@@ -34,7 +34,9 @@ def has_unrecorded_days(programme: Programme, period: Period) -> bool:
 def has_uncompleted_cohort(programme: Programme, period: Period) -> bool:
     """Tell whether a cohort was over in a time, and some of its companies have no last day yet."""
     statement = select(Cohort.id).where(
-        Cohort.id.in_({row.cohort_id for row in places(programme, period) if not row.left_on}),
+        Cohort.id.in_(
+            {row.cohort_id for row in cohort_places(programme, period) if not row.left_on}
+        ),
         Cohort.ends_on <= period.to_on,
         Cohort.ends_on < period.today,
     )

@@ -135,7 +135,7 @@ def ids_of(rows: Rows) -> Sequence[str]:
 
 def companies(programme: Programme, period: Period) -> ReportSection:
     """Return the companies that took part, and how they stand: a line for each of their places."""
-    participations = places(programme, period)
+    participations = cohort_places(programme, period)
     over = [row for row in participations if row.left_on and row.left_on <= period.to_on]
     over = [row for row in over if is_ending(row, participations)]
     joined = [row for row in participations if row.joined_on >= period.from_on]
@@ -194,7 +194,7 @@ def count_endings(over: Rows) -> Sequence[ReportNumber]:
     return numbers
 
 
-def places(programme: Programme, period: Period) -> Rows:
+def cohort_places(programme: Programme, period: Period) -> Rows:
     """Return the places that companies had in a time, by the name of the company."""
     first_day = first_day_in_cohort()
     # A place that is ended late gets its cohort's last day.

@@ -136,7 +136,7 @@ class CutResult:
     hangs_on: Sequence[tuple[str, Sentence]]
 
 
-def cut(stage: CallStage, *, places: int, actor: Actor) -> CutResult:
+def cut_ranking(stage: CallStage, *, places: int, actor: Actor) -> CutResult:
     """Cut the ranking of a stage after `places`, with each reviewer's influence on the cut."""
     ranked = ranked_scores(stage, actor=actor)
     reviews = scores_by_reviewer(stage, among={id for id, _score in ranked})

@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement, and_, case, func, or_, select
 from sqlalchemy.orm import aliased, joinedload, selectinload
 from sqlalchemy.orm.interfaces import ORMOption
 
-from portal.core.errors import Missing, present
+from portal.core.errors import Missing, require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -57,7 +57,7 @@ REMINDERS = (("reviews-day", timedelta(days=1)), ("reviews-week", timedelta(days
 def reviewer(id: UUID, *, actor: Actor) -> Reviewer:
     """Return somebody who was asked to read, with the stage. Raises Missing otherwise."""
     statement = Reviewer.visible_to(actor).where(Reviewer.id == id)
-    return present(db.session.scalar(statement.options(*with_stage())))
+    return require_found(db.session.scalar(statement.options(*with_stage())))
 
 
 def with_stage() -> Sequence[ORMOption]:
@@ -231,7 +231,7 @@ def own_review(id: UUID, *, actor: Actor) -> Review:
         joinedload(Review.revision),
         selectinload(Review.scores),
     )
-    return present(db.session.scalars(statement.options(*whole)).unique().first())
+    return require_found(db.session.scalars(statement.options(*whole)).unique().first())
 
 
 def answers_shown(review: Review) -> Mapping[str, object]:
@@ -275,7 +275,7 @@ def file_of(id: UUID, key: str, *, actor: Actor) -> tuple[Review, Question, Stor
         raise Missing
     questions = [q for _section, shown in open_questions(review) for q in shown if q.key == key]
     answers = revision_to_read(review).answers
-    stored = present(next(iter(files_in(questions, answers).values()), None))
+    stored = require_found(next(iter(files_in(questions, answers).values()), None))
     return review, questions[0], stored
 
 
@@ -334,7 +334,7 @@ def conflict(id: UUID, *, actor: Actor) -> ConflictOfInterest:
         joinedload(ConflictOfInterest.application).joinedload(Application.organisation),
         joinedload(ConflictOfInterest.person),
     )
-    return present(db.session.scalar(statement.options(*whole)))
+    return require_found(db.session.scalar(statement.options(*whole)))
 
 
 def conflict_between(person_id: UUID, application_id: UUID) -> ConflictOfInterest | None:
@@ -421,7 +421,7 @@ def reviewers_who_owe(call_id: UUID) -> Sequence[Reviewer]:
 def any_reviewer(id: UUID) -> Reviewer:
     """Return a reviewer without a permission check, for jobs."""
     statement = select(Reviewer).where(Reviewer.id == id)
-    return present(db.session.scalar(statement.options(*with_stage())))
+    return require_found(db.session.scalar(statement.options(*with_stage())))
 
 
 def free_reviewers(application: Application) -> Sequence[Reviewer]:
@@ -456,7 +456,7 @@ def any_review(id: UUID, *, actor: Actor) -> Review:
     """Return a review to those who assess the application. Raises Missing otherwise."""
     statement = Review.visible_to(actor).where(Review.id == id)
     whole = (joinedload(Review.application), joinedload(Review.reviewer))
-    return present(db.session.scalar(statement.options(*whole)))
+    return require_found(db.session.scalar(statement.options(*whole)))
 
 
 def select_owed_reviews(actor: Actor, *, now: datetime) -> AnySelect:

@@ -6,7 +6,7 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     PENDING_DECISIONS,
@@ -38,7 +38,7 @@ def stage(id: UUID, *, actor: Actor) -> CallStage:
     seen = Call.visible_to(actor).with_only_columns(Call.id)
     statement = select(CallStage).where(CallStage.id == id, CallStage.call_id.in_(seen))
     whole = (joinedload(CallStage.call).joinedload(Call.cohort), joinedload(CallStage.criteria))
-    return present(db.session.scalars(statement.options(*whole)).unique().one_or_none())
+    return require_found(db.session.scalars(statement.options(*whole)).unique().one_or_none())
 
 
 def criterion(id: UUID, *, actor: Actor) -> RubricCriterion:
@@ -50,7 +50,7 @@ def criterion(id: UUID, *, actor: Actor) -> RubricCriterion:
         .where(RubricCriterion.id == id, CallStage.call_id.in_(seen))
     )
     stage = joinedload(RubricCriterion.stage).joinedload(CallStage.call)
-    return present(db.session.scalar(statement.options(stage)))
+    return require_found(db.session.scalar(statement.options(stage)))
 
 
 def has_applications(stage: CallStage) -> bool:

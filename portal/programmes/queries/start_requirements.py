@@ -6,7 +6,7 @@ from uuid import UUID
 
 from sqlalchemy import ColumnElement, and_, exists, or_, select
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.core.wording import Bilingual, Sentence
 from portal.extensions import db
 from portal.models import (
@@ -41,7 +41,7 @@ def requirement(id: UUID, *, actor: Actor) -> StartRequirement:
     statement = select(StartRequirement).where(
         StartRequirement.id == id, StartRequirement.programme_id.in_(seen)
     )
-    return present(db.session.scalar(statement))
+    return require_found(db.session.scalar(statement))
 
 
 def requirements(programme_id: UUID) -> Sequence[StartRequirement]:
@@ -162,4 +162,6 @@ def start_item(participation: Participation, row: ResultRow) -> StartItem:
 def open_item(participation_id: UUID, requirement_id: UUID, *, actor: Actor) -> StartItem:
     """Return one line of what a company owes. Raises Missing otherwise."""
     items = start_items(find_participation(participation_id, actor=actor))
-    return present(next((each for each in items if each.requirement.id == requirement_id), None))
+    return require_found(
+        next((each for each in items if each.requirement.id == requirement_id), None)
+    )

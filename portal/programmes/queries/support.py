@@ -19,7 +19,7 @@ from portal.aid.queries.ledger import (
     without_history,
 )
 from portal.core import clock
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -186,7 +186,7 @@ def lacks_history(place: Participation) -> Sequence[Organisation]:
 def unused_aid(participation_id: UUID, *, actor: Actor) -> UnusedAid:
     """Return what a company was given that is not in its cohort any more. Raises Missing."""
     place = participation(participation_id, actor=actor)
-    present(place.left_on)
+    require_found(place.left_on)
     lines, agreed, entries = place_lines(place), agreed_lines(place), entries_about(place)
     uses = [use for kind in COUNTED if (use := use_of(place, kind, agreed, entries=entries)).lines]
     used, rates, grants = worth_of_use(place, lines, uses), package_rates(lines, entries), []

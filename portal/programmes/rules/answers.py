@@ -116,12 +116,12 @@ def too_wordy(question: Question, value: Any) -> Sentence | None:
     """Return the error of a text over its word limit, if any. It blocks sending, not saving."""
     if question.kind is not QuestionKind.LONG or not question.word_limit or value is None:
         return None
-    if (count := words(value)) > question.word_limit:
+    if (count := count_words(value)) > question.word_limit:
         return Sentence(TOO_MANY_WORDS, {"most": question.word_limit, "count": count})
     return None
 
 
-def words(text: str) -> int:
+def count_words(text: str) -> int:
     """Count words as the counter under the box does: what stands between spaces."""
     return len(text.split())
 
@@ -234,7 +234,7 @@ def not_answerable(application: Application, *, now: datetime) -> Sentence | Non
     return too_late(application, now=now)
 
 
-def incomplete(current: Progress) -> Sentence | None:
+def why_incomplete(current: Progress) -> Sentence | None:
     """Say that an application cannot be sent as it is, if so."""
     if current.ready:
         return None

@@ -162,7 +162,7 @@ def checklist_open(*, complete: bool) -> Sentence | None:
     return None if complete else Sentence(N_("Answer every point of the checklist first."))
 
 
-def overtakes(stage: CallStage, call: Call, closes_at: datetime) -> bool:
+def overtakes_stage(stage: CallStage, call: Call, closes_at: datetime) -> bool:
     """Tell whether a new deadline passes the day of a stage's answer, or of its reviews."""
     if stage.reviews_due_at and call.closes_at < stage.reviews_due_at <= closes_at:
         return True

@@ -66,7 +66,7 @@ def is_for_the_record(cohort: Cohort) -> bool:
     return cohort.ends_on < language.day_of(cohort.created_at, language.zone())
 
 
-def is_told(participation: Participation) -> bool:
+def should_notify(participation: Participation) -> bool:
     """Tell whether a company hears that its part begins and ends: not where that is old news."""
     return participation.agreement_id is not None or not is_for_the_record(participation.cohort)
 

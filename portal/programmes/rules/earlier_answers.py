@@ -42,7 +42,7 @@ def earlier_answer(
         by_words = worded_like(question, each.questions) if has_own_words else []
         for old in by_key + (by_words if len(by_words) == 1 else []):
             value = each.answers.get(old.key)
-            if value is not None and fits(question, old, value):
+            if value is not None and fits_question(question, old, value):
                 return value, each.sent_at
     return None
 
@@ -79,7 +79,7 @@ def is_same_text(one: str, other: str) -> bool:
     return " ".join(one.split()).casefold() == " ".join(other.split()).casefold()
 
 
-def fits(question: Question, old: Question, value: object) -> bool:
+def fits_question(question: Question, old: Question, value: object) -> bool:
     """Tell whether an answer means the same here: of this kind and unit, of options that remain."""
     if (old.kind, old.unit) != (question.kind, question.unit) or submission_error(question, value):
         return False

@@ -1,6 +1,6 @@
 """What a review needs, and until when it is taken."""
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.core.wording import N_, Sentence
 from portal.models import (
     HIGHEST_SCORE,
@@ -61,7 +61,7 @@ def not_editable(review: Review) -> Sentence | None:
 
 def revision_to_read(review: Review) -> ApplicationRevision:
     """Return what a reviewer reads: what was sent last, as long as the review can be changed."""
-    return review.revision if not_editable(review) else present(review.application.revision)
+    return review.revision if not_editable(review) else require_found(review.application.revision)
 
 
 def without_score(criterion: RubricCriterion, value: int | None) -> Sentence | None:

@@ -42,7 +42,7 @@ def verdicts(criteria: Sequence[Criterion], values: Mapping[Measure, int]) -> Se
     return [Verdict(each, outside_limits(each, values)) for each in checkable]
 
 
-def fits(criteria: Sequence[Criterion], values: Mapping[Measure, int]) -> bool:
+def may_be_eligible(criteria: Sequence[Criterion], values: Mapping[Measure, int]) -> bool:
     """Tell whether nothing that is known keeps a company from a call."""
     return all(outside_limits(each, values) is None for each in criteria)
 

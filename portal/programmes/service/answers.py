@@ -12,7 +12,7 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import Actor, Answer, Application, Question, StoredFile
 from portal.platform import audit, files
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.files import Upload
 from portal.platform.locks import lock
 from portal.programmes import policy
@@ -55,7 +55,7 @@ def answer(
     Raises AnswersClash when somebody else answered one of them since it was on the screen.
     """
     lock(application)  # first: staff may help only until it is sent
-    if not policy.edits(actor, application):
+    if not policy.edits_application(actor, application):
         raise NotAllowed
     if reason := rules.not_answerable(application, now=now):
         raise Refused(reason)
@@ -118,7 +118,9 @@ def save_answer(
     value = entry.value
     if entry.upload is not None:
         owner = Application.__tablename__ if application.reference is None else queries.CORRECTION
-        stored = files.keep(entry.upload, owner_type=owner, owner_id=application.id, actor=actor)
+        stored = files.store_upload(
+            entry.upload, owner_type=owner, owner_id=application.id, actor=actor
+        )
         value = str(stored.id)
     answer = before or Answer(application_id=application.id, key=entry.key)
     answer.value, answer.edited_by_id, answer.edited_at = value, actor.id, now
@@ -138,5 +140,5 @@ def record_answer(application: Application, answer: Answer, *, actor: Actor, now
         return
     recorded = queries.helped_recently(application, actor=actor, now=now)
     subject = answer if recorded else application
-    about = About(on_behalf_of_id=application.organisation_id)
+    about = AuditContext(on_behalf_of_id=application.organisation_id)
     audit.record(ApplicationAction.ANSWERED, subject, actor=actor, now=now, about=about)

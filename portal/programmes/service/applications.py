@@ -16,7 +16,7 @@ from portal.models import (
     Reminder,
 )
 from portal.platform import audit, counters, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.locks import lock
 from portal.platform.organisations import require_unmerged
 from portal.platform.reminders import was_reminded
@@ -109,7 +109,7 @@ def submit(
         step = APPLICATION.make("submit", application, actor=actor, now=now)
         if seen is not None and seen != questionnaire.fingerprint:
             raise Mistake("confirm", CHANGED)
-        if reason := answer_rules.incomplete(questionnaire.progress):
+        if reason := answer_rules.why_incomplete(questionnaire.progress):
             raise Refused(reason)
         application.submitted_at = now
         application.reference = next_reference(application.call, now=now)
@@ -117,7 +117,7 @@ def submit(
         application.applicant_key = application.organisation.name_key
     revision = make_revision(questionnaire, actor=actor, now=now)
     copies.copy_conflicts(application, now=now)
-    about = About(organisation_id=application.organisation_id, step=step)
+    about = AuditContext(organisation_id=application.organisation_id, step=step)
     audit.record(ApplicationAction.SUBMITTED, application, actor=actor, now=now, about=about)
     mail.queue(*letters.receipt(application, queries.applicants_to_notify(application, now=now)))
     return revision
@@ -171,7 +171,7 @@ def withdraw(
     application.closed_reason = reason
     application.save_reason(None)
     end_dependents(application, actor=actor, now=now)
-    about = About(organisation_id=application.organisation_id, step=step, note=reason)
+    about = AuditContext(organisation_id=application.organisation_id, step=step, note=reason)
     audit.record(ApplicationAction.WITHDRAWN, application, actor=actor, now=now, about=about)
     if sent:
         team = responsible_staff(application.call, about=application, now=now)
@@ -189,7 +189,7 @@ def lapse(application: Application, *, actor: Actor, now: datetime) -> None:
     """End a draft that was not sent in time. The portal does this by itself."""
     lock(application)
     step = APPLICATION.make("lapse", application, actor=actor, now=now)
-    about = About(organisation_id=application.organisation_id, step=step)
+    about = AuditContext(organisation_id=application.organisation_id, step=step)
     audit.record(ApplicationAction.LAPSED, application, actor=actor, now=now, about=about)
     mail.queue(
         *letters.lapse_notice(application, queries.applicants_to_notify(application, now=now))
@@ -218,8 +218,8 @@ def remind(application: Application, *, actor: Actor, now: datetime) -> bool:
     return True
 
 
-def on_behalf(application: Application, *, actor: Actor) -> About:
+def on_behalf(application: Application, *, actor: Actor) -> AuditContext:
     """Return the audit context, with the organisation on whose behalf staff act."""
     id = application.organisation_id or application.organisation.id
     ours = actor.belongs_to(id)
-    return About(organisation_id=id, on_behalf_of_id=None if ours else id)
+    return AuditContext(organisation_id=id, on_behalf_of_id=None if ours else id)

@@ -23,7 +23,7 @@ from portal.models import (
     ReviewState,
 )
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.locks import lock
 from portal.platform.reminders import was_reminded
 from portal.platform.versions import short_hash
@@ -71,7 +71,7 @@ def pause_reviews(ties: Sequence[DetectedTie]) -> None:
                 review.independent_since = None
 
 
-def give(
+def assign_unless_tied(
     application: Application, reviewer: Reviewer, *, actor: Actor, now: datetime
 ) -> Review | None:
     """Give an application to a reviewer, unless they have ties to it: staff judge those first."""
@@ -110,7 +110,7 @@ def share_out(stage: CallStage, *, seen: str, actor: Actor, now: datetime) -> in
     for reviewer in review_queries.reviewers(stage):
         if number := counts[reviewer.id]:
             mail.queue(letters.to_read(reviewer, number))
-    about = About(internal=True)
+    about = AuditContext(internal=True)
     audit.record(ReviewAction.SHARED_OUT, stage.call, actor=actor, now=now, about=about)
     return len(proposal.pairs)
 

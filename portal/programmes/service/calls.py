@@ -24,7 +24,7 @@ from portal.models import (
     Person,
 )
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes.audit_actions import ApplicationAction, ProgrammeAction
@@ -141,7 +141,7 @@ def edit_call(call: Call, terms: CallTerms, *, version: int, actor: Actor, now: 
     deadlines.announce_deadline(call, before=before, now=now)
     if call.contact_id != contact_id:
         notify_contact(call, actor=actor)
-    about = About(details={"closes_at": terms.closes_at.isoformat()})
+    about = AuditContext(details={"closes_at": terms.closes_at.isoformat()})
     audit.record(ProgrammeAction.CALL_EDITED, call, actor=actor, now=now, about=about)
 
 
@@ -156,7 +156,7 @@ def require_order(terms: CallTerms) -> None:
 def require_stages_after(call: Call, terms: CallTerms) -> None:
     """Refuse to move a deadline past the day of a stage: its answers or reviews would be late."""
     for stage in stages(call):
-        if rules.overtakes(stage, call, terms.closes_at):
+        if rules.overtakes_stage(stage, call, terms.closes_at):
             name = Bilingual.of(stage, "name")
             raise Mistake("closes_at", Sentence(STAGE_FIRST, {"stage": name}))
 
@@ -286,7 +286,9 @@ def publish_call(call: Call, *, seen: str | None = None, actor: Actor, now: date
     if form is not None and form.state is FormState.DRAFT:
         FORM.make("publish", form, actor=actor, now=now)
         form.published_at = now
-    audit.record(ProgrammeAction.CALL_PUBLISHED, call, actor=actor, now=now, about=About(step=step))
+    audit.record(
+        ProgrammeAction.CALL_PUBLISHED, call, actor=actor, now=now, about=AuditContext(step=step)
+    )
 
 
 def unpublish_call(call: Call, *, actor: Actor, now: datetime) -> None:
@@ -297,7 +299,7 @@ def unpublish_call(call: Call, *, actor: Actor, now: datetime) -> None:
     step = CALL.make("unpublish", call, actor=actor, now=now)
     call.published_at = call.previewed_at = None
     unpublish_form(call, actor=actor, now=now)
-    about = About(step=step)
+    about = AuditContext(step=step)
     audit.record(ProgrammeAction.CALL_UNPUBLISHED, call, actor=actor, now=now, about=about)
 
 
@@ -348,7 +350,7 @@ def cancel_call(
     reviewers = reviewers_who_owe(call.id)
     step = CALL.make("cancel", call, actor=actor, now=now)
     mail.queue_to_notified(*map(review_letters.call_cancelled, reviewers))
-    about = About(step=step, note=reason)
+    about = AuditContext(step=step, note=reason)
     audit.record(ProgrammeAction.CALL_CANCELLED, call, actor=actor, now=now, about=about)
     why = quote_reason(reason, by_language)
     announce_cancellation(call, why, now=now)
@@ -361,7 +363,7 @@ def call_off(application: Application, *, reason: str, actor: Actor, now: dateti
     """End one application because its call was cancelled."""
     step = end_open_application(application, actor=actor, now=now)
     application.closed_reason = reason
-    about = About(organisation_id=application.organisation_id, step=step, note=reason)
+    about = AuditContext(organisation_id=application.organisation_id, step=step, note=reason)
     audit.record(ApplicationAction.CALLED_OFF, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
     talk, zone = release_interview_time(application, now=now), application.call.zone
@@ -378,10 +380,14 @@ def decide_call(call: Call, *, actor: Actor, now: datetime) -> None:
     if until := last_extension(call, now=now):
         raise Refused(Sentence(STILL_EXTENDED, {"when": InZone(until, call.zone)}))
     step = CALL.make("decide", call, actor=actor, now=now)
-    audit.record(ProgrammeAction.CALL_DECIDED, call, actor=actor, now=now, about=About(step=step))
+    audit.record(
+        ProgrammeAction.CALL_DECIDED, call, actor=actor, now=now, about=AuditContext(step=step)
+    )
 
 
 def archive_call(call: Call, *, actor: Actor, now: datetime) -> None:
     """Archive a decided or cancelled call."""
     step = CALL.make("archive", call, actor=actor, now=now)
-    audit.record(ProgrammeAction.CALL_ARCHIVED, call, actor=actor, now=now, about=About(step=step))
+    audit.record(
+        ProgrammeAction.CALL_ARCHIVED, call, actor=actor, now=now, about=AuditContext(step=step)
+    )

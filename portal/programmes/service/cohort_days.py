@@ -10,7 +10,7 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import Actor, Cohort, CohortState, FigureMoment, Participation
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.language import in_both
 from portal.platform.locks import lock
@@ -140,7 +140,7 @@ def correct_days(
 
     One that is still there has no last day.
     """
-    if not policy.guides(actor, place):
+    if not policy.guides_company(actor, place):
         raise NotAllowed
     lock(place)
     day, last = today(now=now), place.left_on and (last or place.left_on)
@@ -161,7 +161,7 @@ def correct_days(
     days = {"days": write_days(first, last), "before": write_days(place.first_on, place.left_on)}
     place.joined_on, place.left_on = first, last
     details = audit.in_both("part", in_both(Sentence(INSTEAD, days)))
-    about = About(organisation_id=place.organisation_id, details=details)
+    about = AuditContext(organisation_id=place.organisation_id, details=details)
     audit.record(CohortAction.DAYS_CORRECTED, place, actor=actor, now=now, about=about)
     if last:
         move_end(place, last, actor=actor, now=now)

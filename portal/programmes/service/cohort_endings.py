@@ -29,7 +29,7 @@ from portal.models import (
     ParticipationState,
 )
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.locks import lock
 from portal.programmes import places
@@ -142,7 +142,7 @@ def end_cohort(
         end_application(application, plan, actor=actor, now=now)
     for call in locked.calls:
         end_call(call, plan.reason, actor=actor, now=now)
-    about = About(step=step, note=plan.reason)
+    about = AuditContext(step=step, note=plan.reason)
     audit.record(ProgrammeAction.COHORT_MOVED, cohort, actor=actor, now=now, about=about)
 
 
@@ -223,7 +223,7 @@ def end_application(
         db.session.flush()
         places.give_back(offer.cohort_id)
         release_aid(offer)
-    about = About(organisation_id=application.organisation_id, step=step, note=reason)
+    about = AuditContext(organisation_id=application.organisation_id, step=step, note=reason)
     audit.record(ApplicationAction.COHORT_OVER, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
     written = letters.application_ended(application, people, offered=offer is not None)
@@ -236,7 +236,7 @@ def end_call(call: Call, reason: str, *, actor: Actor, now: datetime) -> None:
     closed = call.state is CallState.PUBLISHED and call.closes_at <= now
     step = CALL.make("decide" if closed else "cancel", call, actor=actor, now=now)
     action = ProgrammeAction.CALL_DECIDED if closed else ProgrammeAction.CALL_CANCELLED
-    audit.record(action, call, actor=actor, now=now, about=About(step=step, note=reason))
+    audit.record(action, call, actor=actor, now=now, about=AuditContext(step=step, note=reason))
 
 
 def reopen_cohort(
@@ -262,7 +262,7 @@ def reopen_cohort(
         raise Refused(another)
     move = "complete" if cohort.state is CohortState.COMPLETED else "cancel"
     step = COHORT.undo(move, cohort, ending and ending.before or "", actor=actor)
-    about = About(step=step, note=reason)
+    about = AuditContext(step=step, note=reason)
     audit.record(ProgrammeAction.COHORT_REOPENED, cohort, actor=actor, now=now, about=about)
     why = quote_reason(reason, by_language)
     reinstate_all(ended, reason=why, declared=declared, actor=actor, now=now)
@@ -352,7 +352,9 @@ def reinstate_participation(
     support.catch_up_agreement(participation, since=event.at, now=now)
     for request in queries.lock_owed_figures(participation):
         forget_reminder(request.id, CALL_REMINDER)
-    about = About(organisation_id=participation.organisation_id, step=step, note=plain_text(reason))
+    about = AuditContext(
+        organisation_id=participation.organisation_id, step=step, note=plain_text(reason)
+    )
     audit.record(CohortAction.REINSTATED, participation, actor=actor, now=now, about=about)
     signers = people_to_sign(participation, now=now)
     others = [p for p in cohorts.people_to_tell(participation, now=now) if p not in signers]
@@ -386,7 +388,9 @@ def reinstate_figures(
     step = FIGURES.undo("waive", request, event.before or "", actor=actor)
     if today(now=event.at) <= request.due_on < today(now=now):
         figure_requests.extend_deadline(request, today(now=now) + 2 * SILENT_AFTER)
-    about = About(organisation_id=request.organisation_id, step=step, note=plain_text(reason))
+    about = AuditContext(
+        organisation_id=request.organisation_id, step=step, note=plain_text(reason)
+    )
     audit.record(FigureAction.ASKED_AGAIN, request, actor=actor, now=now, about=about)
 
 
@@ -409,7 +413,9 @@ def reinstate_application(
     step = APPLICATION.undo(move, application, before, actor=actor)
     application.closed_reason = ""
     application.save_reason(None)
-    about = About(organisation_id=application.organisation_id, step=step, note=plain_text(reason))
+    about = AuditContext(
+        organisation_id=application.organisation_id, step=step, note=plain_text(reason)
+    )
     audit.record(ApplicationAction.REINSTATED, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
     mail.queue(*letters.application_reinstated(application, people, reason=reason))
@@ -423,7 +429,7 @@ def reinstate_call(
 ) -> None:
     """Let a call go on as its dates say."""
     step = CALL.undo(ENDINGS[event.action], call, event.before or "", actor=actor)
-    about = About(step=step, note=plain_text(reason))
+    about = AuditContext(step=step, note=plain_text(reason))
     audit.record(ProgrammeAction.CALL_REOPENED, call, actor=actor, now=now, about=about)
 
 

@@ -9,7 +9,7 @@ from portal.core.errors import NotAllowed, Refused
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.models import Actor, Cohort, Participation, Person
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.reminders import claim_first_sending
 from portal.programmes import policy
@@ -43,7 +43,7 @@ def write_to_companies(
     now: datetime,
 ) -> MailingResult:
     """Write to companies of a cohort; the same letter to the same ones goes out once a day."""
-    if not policy.runs(actor, cohort):
+    if not policy.manages_programme(actor, cohort):
         raise NotAllowed
     lock_cohort(cohort.id)
     companies = chosen_companies(cohort, ids, actor=actor)
@@ -56,7 +56,7 @@ def write_to_companies(
     new = claim_readers(key, people, now=now)
     if not any(new.values()):  # a second click is told what the first did
         return MailingResult(people=sum(map(len, people.values())), without=without)
-    about = About(note=subject.en or subject.nb, details={"companies": len(companies)})
+    about = AuditContext(note=subject.en or subject.nb, details={"companies": len(companies)})
     audit.record(CohortAction.WRITTEN_TO, cohort, actor=actor, now=now, about=about)
     for each in companies:
         mail.queue(*letters.letters(each, new[each.id], subject=subject, text=text, writer=actor))

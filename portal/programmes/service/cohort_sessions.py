@@ -11,7 +11,7 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import Actor, Attendance, Cohort, CohortSession, CohortState
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.locks import lock
 from portal.platform.versions import bump_version, require_version
@@ -53,7 +53,7 @@ def plan(
 
     One that the cohort had already is written down, so that staff can say who came.
     """
-    if not policy.runs(actor, cohort):
+    if not policy.manages_programme(actor, cohort):
         raise NotAllowed
     lock_cohort(cohort.id)
     same = queries.same_session(cohort, **asdict(words))  # sent again after going back
@@ -148,7 +148,7 @@ def save_attendance(
 
 def require_not_cancelled(session: CohortSession, *, actor: Actor) -> None:
     """Lock a session, and refuse when it is cancelled."""
-    if not policy.runs(actor, session):
+    if not policy.manages_programme(actor, session):
         raise NotAllowed
     lock(session)
     if session.cancelled_at:
@@ -176,7 +176,7 @@ def why_not_editable(session: CohortSession, *, now: datetime) -> Sentence | Non
 
 def record(action: CohortAction, session: CohortSession, *, actor: Actor, now: datetime) -> None:
     """Record an action on a session in the cohort's timeline."""
-    about = About(details={"part": session.title})
+    about = AuditContext(details={"part": session.title})
     audit.record(action, session.cohort, actor=actor, now=now, about=about)
 
 

@@ -28,7 +28,7 @@ from portal.models import (
     Programme,
 )
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.locks import lock
 from portal.platform.organisations import people_of, require_unmerged
@@ -94,7 +94,7 @@ def admit(
     It takes part from `joined_on`, else from today, or from the start of a cohort that is past.
     What its place brings has to fit under the ceiling, as when a place is offered.
     """
-    if not policy.runs(actor, cohort) or actor.belongs_to(organisation.id):
+    if not policy.manages_programme(actor, cohort) or actor.belongs_to(organisation.id):
         raise NotAllowed
     require_unmerged(organisation.id)
     waiting = queries.lock_waiting_applications(cohort.id, organisation.id)
@@ -114,7 +114,7 @@ def admit(
         support.hold_until_signed(participation, now=now)
     except Refused as refusal:
         raise Mistake("organisation", refusal.reason) from refusal
-    about = About(organisation_id=organisation.id, note=reason)
+    about = AuditContext(organisation_id=organisation.id, note=reason)
     audit.record(CohortAction.JOINED, participation, actor=actor, now=now, about=about)
     end_waits(participation, waiting, actor=actor, now=now)
     mail.queue(*letters.welcome(participation, people_to_tell(participation, now=now)))
@@ -146,7 +146,7 @@ def end_waits(
     application, *others = waiting
     participation.application = application
     step = APPLICATION.make("admit", application, actor=actor, now=now)
-    about = About(organisation_id=application.organisation_id, step=step)
+    about = AuditContext(organisation_id=application.organisation_id, step=step)
     audit.record(ApplicationAction.ADMITTED, application, actor=actor, now=now, about=about)
     end_other_waits(others, actor=actor, now=now)
 
@@ -155,7 +155,7 @@ def end_other_waits(applications: Iterable[Application], *, actor: Actor, now: d
     """Take a company off the waiting list with its other applications, too: it has its place."""
     for application in applications:
         step = APPLICATION.make("wait_no_more", application, actor=PORTAL, now=now)
-        about = About(organisation_id=application.organisation_id, step=step)
+        about = AuditContext(organisation_id=application.organisation_id, step=step)
         action = ApplicationAction.PLACED_OTHERWISE
         audit.record(action, application, actor=actor, now=now, about=about)
 
@@ -199,11 +199,11 @@ def name_next_step(
     participation: Participation, programme: Programme | None, *, actor: Actor, now: datetime
 ) -> None:
     """Say in which programme a company goes on, if in any. Its result here stays what it is."""
-    if not policy.guides(actor, participation):
+    if not policy.guides_company(actor, participation):
         raise NotAllowed
     lock(participation)
     participation.next_programme = programme
-    about = About(
+    about = AuditContext(
         organisation_id=participation.organisation_id,
         details=audit.in_both("part", Bilingual.of(programme, "name")) if programme else {},
     )
@@ -235,7 +235,7 @@ def move(
             participation.left_on = rules.last_day(participation, today=today(now=now))
             participation.reason = reason
             participation.save_reason(by_language)
-    about = About(organisation_id=participation.organisation_id, step=step, note=reason)
+    about = AuditContext(organisation_id=participation.organisation_id, step=step, note=reason)
     audit.record(AUDIT_ACTIONS[name], participation, actor=actor, now=now, about=about)
     if name == "resume":
         milestones.give_time_after_pause(participation, actor=actor, now=now)
@@ -250,12 +250,12 @@ def move(
 
 def begin_ready(cohort: Cohort, *, actor: Actor, now: datetime) -> tuple[int, int]:
     """Let all companies begin that owe nothing any more; return how many did, and how many not."""
-    if not policy.runs(actor, cohort):
+    if not policy.manages_programme(actor, cohort):
         raise NotAllowed
     new = [
         each
         for each in chosen_companies(cohort, actor=actor)
-        if each.state is ParticipationState.ONBOARDING and policy.guides(actor, each)
+        if each.state is ParticipationState.ONBOARDING and policy.guides_company(actor, each)
     ]
     ready = [
         each
@@ -296,7 +296,7 @@ def leave(
     """Let a company leave before the end. Its place is free for another."""
     end_participation(participation, "leave", reason=reason, actor=actor, now=now)
     participation.save_reason(by_language)
-    if not policy.guides(actor, participation):
+    if not policy.guides_company(actor, participation):
         mail.queue(
             *letters.departure_notice(
                 participation, responsible_staff(participation.cohort, now=now)
@@ -329,7 +329,7 @@ def take_out(
     by_language: Bilingual | None = None,
 ) -> None:
     """Undo that a company was taken in by mistake, as if it never had been, and tell it why."""
-    if not policy.guides(actor, participation):
+    if not policy.guides_company(actor, participation):
         raise NotAllowed
     lock(participation)
     queries.lock_cohort(participation.cohort_id)  # before its requests, as whoever edits it
@@ -341,7 +341,7 @@ def take_out(
     participation.save_reason(by_language)
     people = people_to_tell(participation, now=now)
     mail.queue(*letters.taken_out(participation, people))
-    about = About(organisation_id=participation.organisation_id, note=reason)
+    about = AuditContext(organisation_id=participation.organisation_id, note=reason)
     audit.record(CohortAction.TAKEN_OUT, participation, actor=actor, now=now, about=about)
     with calendars_follow(participation.cohort, now=now):
         places.give_back(participation.cohort_id)
@@ -385,7 +385,7 @@ def wait_again(application: Application, *, actor: Actor, now: datetime) -> None
     admitted = application.state is ApplicationState.ACCEPTED
     move, by = ("admit", actor) if admitted else ("wait_no_more", PORTAL)
     step = APPLICATION.undo(move, application, ApplicationState.WAITLISTED.value, actor=by)
-    about = About(organisation_id=application.organisation_id, step=step)
+    about = AuditContext(organisation_id=application.organisation_id, step=step)
     audit.record(ApplicationAction.WAITS_AGAIN, application, actor=actor, now=now, about=about)
 
 
@@ -404,7 +404,7 @@ def end_participation(
     count_as_end(participation.left_on, Participation.id == participation.id)
     release_aid(participation)
     about = audit_context(participation, actor=actor, note=reason)
-    about = About(
+    about = AuditContext(
         organisation_id=about.organisation_id,
         on_behalf_of_id=about.on_behalf_of_id if name == "leave" else None,
         step=step,
@@ -416,7 +416,9 @@ def end_participation(
 
 def people_to_tell(participation: Participation, *, now: datetime) -> Sequence[Person]:
     """Return who hears that a company's part begins, ends or goes on again."""
-    return queries.company_to_notify(participation, now=now) if rules.is_told(participation) else ()
+    if not rules.should_notify(participation):
+        return ()
+    return queries.company_to_notify(participation, now=now)
 
 
 def notify_company(participation: Participation, *, now: datetime) -> None:
@@ -424,10 +426,10 @@ def notify_company(participation: Participation, *, now: datetime) -> None:
     mail.queue(*letters.termination_notice(participation, people_to_tell(participation, now=now)))
 
 
-def audit_context(participation: Participation, *, actor: Actor, note: str = "") -> About:
+def audit_context(participation: Participation, *, actor: Actor, note: str = "") -> AuditContext:
     """Return the audit context, with the organisation on whose behalf staff act."""
     id = participation.organisation_id
-    return About(
+    return AuditContext(
         organisation_id=id, on_behalf_of_id=None if actor.belongs_to(id) else id, note=note
     )
 

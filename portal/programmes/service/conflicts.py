@@ -22,7 +22,7 @@ from portal.models import (
     ReviewState,
 )
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.auth.who import actor_of
 from portal.platform.locks import lock
 from portal.programmes import policy
@@ -55,7 +55,7 @@ def answer(review: Review, tie: ConflictDetails | None, *, actor: Actor, now: da
 
     What the portal knows of counts, too. Whoever is tied reads on once staff have judged it.
     """
-    require(policy.reviews(actor, review))
+    require(policy.writes_review(actor, review))
     if tie is None:
         if reason := why_not_opened(review):
             raise Refused(reason)
@@ -188,5 +188,5 @@ def record(
     action: ReviewAction, conflict: ConflictOfInterest, *, actor: Actor, now: datetime
 ) -> None:
     """Record an internal event in the application's timeline."""
-    about = About(internal=True)
+    about = AuditContext(internal=True)
     audit.record(action, conflict.application, actor=actor, now=now, about=about)

@@ -8,7 +8,7 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import Actor, Application, ApplicationRevision, ApplicationState, Reminder
 from portal.platform import audit, files, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.locks import lock
 from portal.platform.reminders import was_reminded
 from portal.programmes import policy
@@ -45,7 +45,7 @@ def send(
     queries.refresh_answers(application)
     if application.state is ApplicationState.DRAFT:
         return submit(application, seen=seen, actor=actor, now=now)
-    if not policy.binds(actor, application):
+    if not policy.binds_applicant(actor, application):
         raise NotAllowed
     questionnaire = queries.questionnaire_of(application)
     unread = seen is not None and seen != questionnaire.fingerprint
@@ -56,12 +56,12 @@ def send(
         raise Refused(reason)
     if unread:
         raise Mistake("confirm", CHANGED)
-    if reason := rules.incomplete(questionnaire.progress):
+    if reason := rules.why_incomplete(questionnaire.progress):
         raise Refused(reason)
     revision = make_revision(questionnaire, actor=actor, now=now)
     forget_reminder(application.id, CORRECTION)
     publish_or_discard_files(application, sent=set(map(str, revision.answers.values())))
-    about = About(organisation_id=application.organisation_id)
+    about = AuditContext(organisation_id=application.organisation_id)
     audit.record(ApplicationAction.CORRECTED, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
     mail.queue(*letters.correction_receipt(application, revision, people=people))
@@ -72,7 +72,7 @@ def send(
 
 def drop(application: Application, *, seen: str | None = None, actor: Actor, now: datetime) -> None:
     """Put back the answers as they were sent. `seen` is the fingerprint of what is dropped."""
-    if not policy.edits(actor, application):
+    if not policy.edits_application(actor, application):
         raise NotAllowed
     lock(application)
     if reason := rules.not_answerable(application, now=now):

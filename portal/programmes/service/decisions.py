@@ -19,7 +19,7 @@ from portal.models import (
 )
 from portal.platform import audit, language, mail
 from portal.platform.approvals import still_counts
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.locks import lock
 from portal.platform.versions import require_version
@@ -99,7 +99,7 @@ def fill_checklist(
     now: datetime,
 ) -> None:
     """Say of each criterion whether the application meets it. `version` is what was on screen."""
-    require(policy.assesses(actor, application))
+    require(policy.assesses_application(actor, application))
     lock(application)
     if reason := rules.not_checkable(application):
         raise Refused(reason)
@@ -110,7 +110,7 @@ def fill_checklist(
         check = checks.get(item.criterion.id)
         if check is not None:
             save_check(item, check, application, actor=actor, now=now)
-    about = About(internal=True)
+    about = AuditContext(internal=True)
     audit.record(ApplicationAction.CHECKED, application, actor=actor, now=now, about=about)
 
 
@@ -153,7 +153,7 @@ def take_in(
         raise Refused(reason)
     promised = promised_on(application)
     enter_first_stage(application)
-    about = About(organisation_id=application.organisation_id, step=step)
+    about = AuditContext(organisation_id=application.organisation_id, step=step)
     audit.record(ApplicationAction.TAKEN_IN, application, actor=actor, now=now, about=about)
     if correctable:  # this letter names the day too
         corrections.announce_end(application, now=now)
@@ -181,7 +181,7 @@ def prepare(
     Whoever worded it last has prepared it, and somebody else has to approve it. `version` is that
     of the prepared decision on the screen, 0 when there was none.
     """
-    require(policy.assesses(actor, application))
+    require(policy.assesses_application(actor, application))
     lock(application)
     db.session.refresh(application, ["reopening"])
     if reason := rules.not_assessed(application) or being_corrected(application, now=now):
@@ -201,7 +201,7 @@ def prepare(
     decision.save_reason(words.by_language)
     decision.waiting_rank = words.waiting_rank if words.outcome is Outcome.WAITLIST else None
     decision.prepared_by_id = actor.id
-    about = About(internal=True)
+    about = AuditContext(internal=True)
     audit.record(
         ApplicationAction.DECISION_PREPARED, application, actor=actor, now=now, about=about
     )
@@ -240,7 +240,9 @@ def approve(
     waits = decision.state is DecisionState.DRAFT
     if waits and seen is not None and seen != decision.version:
         raise Mistake("edited_version", REWORDED)
-    if waits and not still_counts(decision.prepared_by_id, policy.prepares, decision, now=now):
+    if waits and not still_counts(
+        decision.prepared_by_id, policy.prepares_decision, decision, now=now
+    ):
         take_over(decision, actor=actor, now=now)
         return False
     DECISION.make("approve", decision, actor=actor, now=now)
@@ -251,7 +253,7 @@ def approve(
 
 def take_over(decision: ApplicationDecision, *, actor: Actor, now: datetime) -> None:
     """Make the actor the preparer of a decision, without changing it."""
-    require(policy.approves(actor, decision))
+    require(policy.approves_decision(actor, decision))
     decision.prepared_by_id = actor.id
     record_for_staff(ApplicationAction.DECISION_TAKEN_OVER, decision, actor=actor, now=now)
 
@@ -268,7 +270,7 @@ def record_for_staff(
     action: ApplicationAction, decision: ApplicationDecision, *, actor: Actor, now: datetime
 ) -> None:
     """Record an internal event in the application's timeline."""
-    about = About(internal=True)
+    about = AuditContext(internal=True)
     audit.record(action, decision.application, actor=actor, now=now, about=about)
 
 
@@ -336,7 +338,7 @@ def apply_decision(decision: ApplicationDecision, *, actor: Actor, now: datetime
     talk = release_interview_time(application, now=now)
     if decision.outcome is Outcome.ADVANCE:
         advance(application)
-    about = About(organisation_id=application.organisation_id, step=step)
+    about = AuditContext(organisation_id=application.organisation_id, step=step)
     action = ApplicationAction.DECISION_PUBLISHED
     audit.record(action, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
@@ -378,7 +380,7 @@ def assess_again(
     enter_first_stage(application)
     drop_barred_score(application, actor=actor, now=now)
     take_files_back(application)
-    about = About(organisation_id=application.organisation_id, step=step, note=reason)
+    about = AuditContext(organisation_id=application.organisation_id, step=step, note=reason)
     audit.record(ApplicationAction.ASSESSED_AGAIN, application, actor=actor, now=now, about=about)
     why = quote_reason(reason, by_language)
     people = applicants_to_notify(application, now=now)

@@ -74,7 +74,7 @@ def copy_file(application: str, *, key: str, file: str, sent_at: str) -> None:
             jobs.enqueue(files.DISCARD, {"key": upload.key})
             return
         table = Application.__tablename__
-        copy = files.keep(upload, owner_type=table, owner_id=draft.id, actor=None)
+        copy = files.store_upload(upload, owner_type=table, owner_id=draft.id, actor=None)
         add_answer(draft, key, str(copy.id), sent_at=datetime.fromisoformat(sent_at))
 
 

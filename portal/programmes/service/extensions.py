@@ -17,7 +17,7 @@ from portal.models import (
     Person,
 )
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.locks import lock
 from portal.platform.organisations import people_who_bind
 from portal.programmes import policy
@@ -90,7 +90,7 @@ def take_back(extension: DeadlineExtension, *, actor: Actor, now: datetime) -> N
     extension.until = min(extension.created_at, call.closes_at)
     if application is not None:
         reset_reminders([application], call.closes_at, now=now)
-    about = About(organisation_id=organisation_id)
+    about = AuditContext(organisation_id=organisation_id)
     subject = application or call
     audit.record(ApplicationAction.NOT_EXTENDED, subject, actor=actor, now=now, about=about)
 
@@ -142,6 +142,8 @@ def record(
             db.session.delete(application.reopening)
         reset_reminders([application], extension.until, now=now)
         forget_reminder(application.id, CORRECTION)
-    about = About(organisation_id=extension.organisation.id, step=step, note=extension.reason)
+    about = AuditContext(
+        organisation_id=extension.organisation.id, step=step, note=extension.reason
+    )
     subject = application or call
     audit.record(ApplicationAction.EXTENDED, subject, actor=actor, now=now, about=about)

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from sqlalchemy import false, or_, select
 
-from portal.core.errors import Mistake, Refused, present
+from portal.core.errors import Mistake, Refused, require_found
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import (
@@ -273,7 +273,7 @@ def propagate_closure(
     request: FigureRequest, *, was_over: bool, actor: Actor, now: datetime
 ) -> None:
     """Apply a closure or sale to the company's other requests, or undo that."""
-    place = request.participation or present(request.application)
+    place = request.participation or require_found(request.application)
     if request.fate in OVER:
         waive_elsewhere(request, corrects=was_over, actor=actor, now=now)
     elif was_over and not queries.end_reported_elsewhere(place):
@@ -313,7 +313,9 @@ def waive_elsewhere(request: FigureRequest, *, corrects: bool, actor: Actor, now
     if db.session.scalar(
         select(FigureRequest.id).filter_by(id=request.id).where(queries.predates_merge())
     ):
-        others = others.where(queries.is_of(request.participation or present(request.application)))
+        others = others.where(
+            queries.is_of(request.participation or require_found(request.application))
+        )
     for each in db.session.scalars(others.with_for_update()):
         if each.state in queries.UNANSWERED:
             waive(each, actor=actor, now=now)

@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, exists, select
 from sqlalchemy.orm import aliased
 
-from portal.core.errors import Mistake, Refused, present
+from portal.core.errors import Mistake, Refused, require_found
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.core.workflow import Step
 from portal.extensions import db
@@ -31,8 +31,9 @@ from portal.models import (
 )
 from portal.models.members.addresses import is_reachable
 from portal.platform import audit, cluster, language, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
+from portal.platform.double_submits import is_repeat
 from portal.platform.locks import lock
 from portal.platform.mail import Letter
 from portal.platform.organisations import (
@@ -40,7 +41,6 @@ from portal.platform.organisations import (
     people_to_notify,
 )
 from portal.platform.reminders import was_reminded
-from portal.platform.repeats import is_repeat
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.mails import figures as letters
 from portal.programmes.queries import figure_requests as queries
@@ -406,7 +406,7 @@ def count_as_end(last_day: date, *whose: ColumnElement[bool]) -> None:
 def add_figures_of_end(request: FigureRequest) -> None:
     """Let a request of the end ask also for what the programme asks then."""
     request.figures.extend(queries.unasked_figures_of_end(request))
-    plan = queries.plan_of(present(request.participation).cohort.programme_id)
+    plan = queries.plan_of(require_found(request.participation).cohort.programme_id)
     request.asks_fate |= all(each.at_end for each in plan if not each.figure)
 
 
@@ -455,7 +455,7 @@ def record(
 ) -> None:
     """Record an action in the timelines of the request and of the company."""
     db.session.flush()  # a new one has its organisation's id only then
-    about = About(
+    about = AuditContext(
         organisation_id=request.organisation_id,
         details=audit.in_both("title", in_words(request.as_of)),
         step=step,

@@ -9,7 +9,7 @@ from portal.core.errors import NotAllowed
 from portal.extensions import db
 from portal.models import Actor, Application, Call
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.locks import lock
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
@@ -18,7 +18,7 @@ from portal.programmes.service.figure_requests import stop_asking
 
 def agree(application: Application, *, actor: Actor, now: datetime) -> None:
     """Save the consent to be asked for figures. Whoever agreed becomes lead if there is none."""
-    if not policy.binds(actor, application):
+    if not policy.binds_applicant(actor, application):
         raise NotAllowed
     lock(application)
     if application.figures_agreed_at is None:
@@ -29,7 +29,7 @@ def agree(application: Application, *, actor: Actor, now: datetime) -> None:
 
 def take_back(application: Application, *, actor: Actor, now: datetime) -> None:
     """Withdraw the consent for a programme: else another application to it would go on asking."""
-    if not policy.binds(actor, application):
+    if not policy.binds_applicant(actor, application):
         raise NotAllowed
     for each in applications_to_programme(application):
         withdraw_consent(each, actor=actor, now=now)
@@ -57,5 +57,5 @@ def record(
     action: ApplicationAction, application: Application, *, actor: Actor, now: datetime
 ) -> None:
     """Record it in the timeline of the application."""
-    about = About(organisation_id=application.organisation_id)
+    about = AuditContext(organisation_id=application.organisation_id)
     audit.record(action, application, actor=actor, now=now, about=about)

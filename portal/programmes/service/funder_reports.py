@@ -66,7 +66,7 @@ def begin(
     now: datetime,
 ) -> FunderReport:
     """Ask for a report on a programme and a time, once if sent twice; the worker makes it."""
-    if not policy.runs(actor, programme):
+    if not policy.manages_programme(actor, programme):
         raise NotAllowed
     if to_on < from_on:
         raise Mistake("to_on", BACKWARDS)
@@ -199,7 +199,7 @@ def freeze_disclosure(*, now: datetime) -> None:
 def discard(report: FunderReport, *, actor: Actor, now: datetime) -> None:
     """Throw away a report that nobody was given."""
     lock(report)
-    if not policy.reports(actor, report):
+    if not policy.manages_report(actor, report):
         raise NotAllowed
     if report.state is ReportState.HANDED_OVER:
         raise Refused(HANDED_OVER)
@@ -225,7 +225,7 @@ def plan_spending(
     now: datetime,
 ) -> BudgetLine:
     """Add a budget line. Idempotent by `key`."""
-    if not policy.runs(actor, programme):
+    if not policy.manages_programme(actor, programme):
         raise NotAllowed
     lock(programme)
     if key and (here := db.session.get(BudgetLine, key)):
@@ -247,7 +247,7 @@ def edit_budget_line(
     now: datetime,
 ) -> None:
     """Change the `title`, `year` and `amount` of a budget line."""
-    if not policy.runs(actor, line.programme):
+    if not policy.manages_programme(actor, line.programme):
         raise NotAllowed
     require_version(line, version, theirs={name: getattr(line, name) for name in words})
     for name, value in words.items():
@@ -257,7 +257,7 @@ def edit_budget_line(
 
 def remove_budget_line(line: BudgetLine, *, actor: Actor, now: datetime) -> None:
     """Take a line off the budget that was made by mistake: nothing is paid from it."""
-    if not policy.runs(actor, line.programme):
+    if not policy.manages_programme(actor, line.programme):
         raise NotAllowed
     lock(line)
     if queries.expenses(line):
@@ -277,7 +277,7 @@ def enter_expense(
     now: datetime,
 ) -> Expense:
     """Add an expense to a budget line. Idempotent by `key`."""
-    if not policy.runs(actor, line.programme):
+    if not policy.manages_programme(actor, line.programme):
         raise NotAllowed
     lock(line)  # which may be about to go
     if key and (here := db.session.get(Expense, key)):

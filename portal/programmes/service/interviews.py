@@ -10,7 +10,7 @@ from portal.core.wording import N_, InZone, Sentence
 from portal.extensions import db
 from portal.models import Actor, Application, ApplicationState, CallStage, InterviewTime
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.locks import lock
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction, ProgrammeAction
@@ -64,7 +64,7 @@ def offer_times(stage: CallStage, series: InterviewSeries, *, actor: Actor, now:
         require_no_overlap(row, there, zone=stage.call.zone)
         db.session.add(row)
         added += 1
-    about = About(internal=True)
+    about = AuditContext(internal=True)
     audit.record(ProgrammeAction.TIMES_OFFERED, stage.call, actor=actor, now=now, about=about)
     if waiting and queries.free_times(waiting[0], now=now):
         for application in waiting:
@@ -85,14 +85,14 @@ def remove_time(time: InterviewTime, *, actor: Actor, now: datetime) -> None:
     lock(time)
     if time.application_id is not None:
         raise Refused(TAKEN)
-    about = About(internal=True)
+    about = AuditContext(internal=True)
     audit.record(ProgrammeAction.TIME_REMOVED, time.stage.call, actor=actor, now=now, about=about)
     db.session.delete(time)
 
 
 def take_time(application: Application, id: UUID, *, actor: Actor, now: datetime) -> None:
     """Take a time for a talk; one that was taken before is free again."""
-    require(policy.fills_in(actor, application))
+    require(policy.fills_in_application(actor, application))
     lock(application)
     if application.state is not ApplicationState.IN_REVIEW:
         raise Refused(NOT_ASKED)
@@ -106,7 +106,7 @@ def take_time(application: Application, id: UUID, *, actor: Actor, now: datetime
         before.application_id = None
         db.session.flush()
     time.application_id = application.id
-    about = About(organisation_id=application.organisation_id)
+    about = AuditContext(organisation_id=application.organisation_id)
     audit.record(ApplicationAction.TIME_TAKEN, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
     team = responsible_staff(application.call, about=application, now=now)

@@ -66,11 +66,11 @@ def report(
     if seen_minutes not in {None, minutes}:
         raise Refused(Sentence(OTHER_LENGTH, {"minutes": minutes}))
     if notes is not None:
-        require(policy.holds(actor, session))
+        require(policy.is_session_mentor(actor, session))
         write(session, notes)
         if absent is None and notes.minutes:
             change_length(session, notes.minutes)
-    outcome, by_mentor = SessionWord.about(absent), policy.holds(actor, session)
+    outcome, by_mentor = SessionWord.about(absent), policy.is_session_mentor(actor, session)
     counts = effective_outcome(session, outcome, by_mentor=by_mentor)
     make("miss" if counts.absent else "hold", session, counts, actor=actor, now=now)
     before = session.mentor_said, session.company_said
@@ -142,7 +142,7 @@ def change_notes(session: MentorSession, notes: Notes, *, actor: Actor, now: dat
 
     Where it took another time than both said, the company is asked about that.
     """
-    require(policy.holds(actor, session))
+    require(policy.is_session_mentor(actor, session))
     lock(session)
     write(session, notes)
     if notes.minutes and notes.minutes != session.minutes:
@@ -188,7 +188,7 @@ def plan_agreed(
     session: MentorSession, due_on: date, *, seen: str | None = None, actor: Actor, now: datetime
 ) -> int:
     """Make milestones of all that was agreed, once; return how many."""
-    require(policy.arranges(actor, session))
+    require(policy.arranges_session(actor, session))
     lock(session)
     points, participation = agreed_points(session.agreed), session.participation
     if reason := why_planned(session):

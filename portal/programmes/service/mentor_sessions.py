@@ -20,9 +20,9 @@ from portal.models import (
     SessionState,
 )
 from portal.platform import audit, language, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
+from portal.platform.invitees import BLOCKED
 from portal.platform.locks import lock
-from portal.platform.newcomers import BLOCKED
 from portal.platform.versions import bump_version, require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import MentorAction
@@ -96,7 +96,7 @@ def open_hours(
         raise Mistake("day", ALL_TAKEN)
     for start in free:
         add_free(mentor, Appointment(starts_at=start, minutes=hours.minutes, place=place), now=now)
-    about = About(internal=True)
+    about = AuditContext(internal=True)
     audit.record(MentorAction.HOURS_OPENED, mentor, actor=actor, now=now, about=about)
     return free, len(starts) - len(free)
 
@@ -130,12 +130,12 @@ def book(
     participation = ours.get(participation_id)
     if participation is None:
         raise Mistake("participation_id", NOT_THEIRS)
-    if policy.holds(actor, session):
+    if policy.is_session_mentor(actor, session):
         raise Refused(OWN)
     lock_organisation(participation.organisation_id)
     require_in_cohort(participation)
     lock(session)
-    if policy.comes(actor, session):
+    if policy.is_of_booking_company(actor, session):
         raise Refused(BOOKED)
     is_blocked = session.mentor.person.state is not PersonState.ACTIVE
     if session.state is not SessionState.FREE or is_blocked:
@@ -242,7 +242,7 @@ def move(
     now: datetime,
 ) -> bool:
     """Move a booked time; both sides are told, and calendars follow. Tell if anything changed."""
-    require(policy.hosts(actor, session))
+    require(policy.hosts_session(actor, session))
     if when.starts_at <= now:
         raise Mistake("starts_at", PAST)
     require_not_away(session.mentor, when, actor=actor)
@@ -314,7 +314,9 @@ def remove(session: MentorSession, *, actor: Actor, now: datetime) -> None:
     lock(session)
     MENTOR_SESSION.make("remove", session, actor=actor, now=now)
     session.changed_at = now
-    audit.record(MentorAction.TAKEN_BACK, session, actor=actor, now=now, about=About(internal=True))
+    audit.record(
+        MentorAction.TAKEN_BACK, session, actor=actor, now=now, about=AuditContext(internal=True)
+    )
 
 
 def remove_free(mentor: Mentor, *, actor: Actor, now: datetime) -> None:
@@ -390,7 +392,7 @@ def give_back(session: MentorSession, *, actor: Actor, now: datetime) -> None:
 def record(action: MentorAction, session: MentorSession, *, actor: Actor, now: datetime) -> None:
     """Audit an action on a session, also in the company's timeline."""
     participation = session.participation
-    about = About(
+    about = AuditContext(
         organisation_id=participation.organisation_id if participation else None,
         note=session.mentor.person.name,
     )

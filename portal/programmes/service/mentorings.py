@@ -4,12 +4,12 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from uuid import UUID
 
-from portal.core.errors import Mistake, Refused, present
+from portal.core.errors import Mistake, Refused, require_found
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import Actor, Mentor, Mentoring, Participation
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.locks import lock
 from portal.platform.versions import require_version
@@ -61,7 +61,7 @@ def agree(
     participation: Participation, mentor_id: UUID, terms: Terms, *, actor: Actor, now: datetime
 ) -> Mentoring:
     """Give a company its mentor, and tell both."""
-    require(policy.guides(actor, participation))
+    require(policy.guides_company(actor, participation))
     require_in_cohort(participation)
     mentor = lock_mentor(mentor_id, participation, now=now)
     require_free_hours(mentor, terms, first=today(now=now), last=participation.cohort.ends_on)
@@ -91,7 +91,7 @@ def lock_mentor(id: UUID, participation: Participation, *, now: datetime) -> Men
         lock(mentor)
     if mentor not in mentor_queries.mentors_for(participation, now=now):
         raise Mistake("mentor_id", NOT_FOR_THEM)
-    return present(mentor)
+    return require_found(mentor)
 
 
 def require_free_hours(mentor: Mentor, terms: Terms, *, first: date, last: date) -> None:
@@ -178,7 +178,7 @@ def end_all_of_company(participation: Participation, *, actor: Actor, now: datet
 
 def record(action: MentorAction, mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
     """Audit an action on a mentoring, also in the company's timeline."""
-    about = About(
+    about = AuditContext(
         organisation_id=mentoring.participation.organisation_id, note=mentoring.mentor.person.name
     )
     audit.record(action, mentoring, actor=actor, now=now, about=about)

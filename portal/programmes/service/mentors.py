@@ -20,12 +20,12 @@ from portal.models import (
     Service,
     Tag,
 )
-from portal.platform import audit, mail, newcomers
-from portal.platform.audit import About
+from portal.platform import audit, invitees, mail
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
+from portal.platform.double_submits import is_repeat
+from portal.platform.invitees import InvitedPerson, find_or_make
 from portal.platform.locks import lock
-from portal.platform.newcomers import InvitedPerson, find_or_make
-from portal.platform.repeats import is_repeat
 from portal.platform.versions import bump_version, require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import MentorAction
@@ -46,7 +46,7 @@ PAST = Sentence(N_("That day is past. Choose a later one."))
 
 
 @dataclass(frozen=True, kw_only=True)
-class Profile:
+class MentorProfile:
     """What a mentor knows and can help with, and how many hours they give a month."""
 
     hours_a_month: int
@@ -87,7 +87,7 @@ def invite(
 
 def invitation_link(mentor: Mentor, *, now: datetime) -> str:
     """Return the link to the invitation; a newcomer chooses a password first."""
-    return newcomers.link_for(mentor.person, f"/mentors/{mentor.id}/accept", now=now)
+    return invitees.link_for(mentor.person, f"/mentors/{mentor.id}/accept", now=now)
 
 
 def why_not_invited(mentor: Mentor) -> Sentence | None:
@@ -98,7 +98,7 @@ def why_not_invited(mentor: Mentor) -> Sentence | None:
     return None if mentor.person.verified_at else CONFIRM_FIRST
 
 
-def accept(mentor: Mentor, profile: Profile, *, actor: Actor, now: datetime) -> None:
+def accept(mentor: Mentor, profile: MentorProfile, *, actor: Actor, now: datetime) -> None:
     """Accept the invitation to be a mentor, and store the profile."""
     require(policy.is_mentor(actor, mentor))
     lock(mentor)
@@ -122,7 +122,7 @@ def decline(mentor: Mentor, *, actor: Actor, now: datetime) -> None:
 
 
 def edit(
-    mentor: Mentor, profile: Profile, *, version: int | None, actor: Actor, now: datetime
+    mentor: Mentor, profile: MentorProfile, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
     """Change what a mentor offers."""
     require(policy.manages_hours(actor, mentor))
@@ -143,7 +143,7 @@ def profile_values(mentor: Mentor) -> dict[str, object]:
     }
 
 
-def write(mentor: Mentor, profile: Profile) -> None:
+def write(mentor: Mentor, profile: MentorProfile) -> None:
     """Store a mentor's profile; unchanged skills keep their rows."""
     mentor.hours_a_month, mentor.about = profile.hours_a_month, profile.about
     tags = select(Tag).where(Tag.id.in_(profile.trades))
@@ -207,4 +207,4 @@ def stop(mentor: Mentor, *, actor: Actor, now: datetime) -> None:
 
 def record(action: MentorAction, mentor: Mentor, *, actor: Actor, now: datetime) -> None:
     """Record an internal audit event about a mentor."""
-    audit.record(action, mentor, actor=actor, now=now, about=About(internal=True))
+    audit.record(action, mentor, actor=actor, now=now, about=AuditContext(internal=True))

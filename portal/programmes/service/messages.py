@@ -29,7 +29,7 @@ def write(
     `seen` is the last message on the screen: a newer one refuses the write, and a double submit
     writes once.
     """
-    if not policy.fills_in(actor, application):
+    if not policy.fills_in_application(actor, application):
         raise NotAllowed
     lock(application)
     if reason := rules.not_writable(application):
@@ -38,7 +38,7 @@ def write(
         if is_same(newer, text, actor=actor):
             return newer
         raise Mistake("text", rules.written_meanwhile(newer.author.name))
-    from_staff = policy.assesses(actor, application)
+    from_staff = policy.assesses_application(actor, application)
     for waiting in queries.unanswered_messages(application):
         if waiting.from_staff is not from_staff:
             waiting.settled_at = now
@@ -56,7 +56,7 @@ def write_note(
     application: Application, text: str, *, seen: UUID | None = None, actor: Actor, now: datetime
 ) -> ApplicationMessage:
     """Add an internal note. Nobody is notified."""
-    if not policy.assesses(actor, application):
+    if not policy.assesses_application(actor, application):
         raise NotAllowed
     lock(application)
     if application.cleared_at is not None:  # nothing would ever clear this note
@@ -89,7 +89,7 @@ def is_same(message: ApplicationMessage, text: str, *, actor: Actor) -> bool:
 
 def mark_answered(application: Application, *, seen: UUID, actor: Actor, now: datetime) -> None:
     """Mark the messages up to `seen` as needing no answer."""
-    if not policy.fills_in(actor, application):
+    if not policy.fills_in_application(actor, application):
         raise NotAllowed
     lock(application)
     for message in queries.unanswered_messages(application):

@@ -39,7 +39,7 @@ def add_template(
     programme: Programme, words: TemplateWords, *, key: UUID, actor: Actor, now: datetime
 ) -> MilestoneTemplate:
     """Add a milestone template to a programme. Idempotent by `key`."""
-    if not policy.runs(actor, programme):
+    if not policy.manages_programme(actor, programme):
         raise NotAllowed
     lock_programme(programme.id)
     if here := db.session.get(MilestoneTemplate, key):
@@ -87,12 +87,12 @@ def remove_template(template: MilestoneTemplate, *, actor: Actor, now: datetime)
 def record_change(template: MilestoneTemplate, *, actor: Actor, now: datetime) -> None:
     """Write down that the milestones of a programme changed."""
     programme = db.session.get_one(Programme, template.programme_id)
-    if not policy.runs(actor, programme):
+    if not policy.manages_programme(actor, programme):
         raise NotAllowed
     audit.record(ProgrammeAction.MILESTONES_CHANGED, programme, actor=actor, now=now)
 
 
-def give(
+def plan_from_templates(
     templates: Sequence[MilestoneTemplate],
     cohort: Cohort,
     ids: Sequence[UUID],
@@ -106,7 +106,7 @@ def give(
     `due_on` replaces the days that are past, or all if none is. Each company gets one letter about
     all that is new.
     """
-    if not policy.runs(actor, cohort):
+    if not policy.manages_programme(actor, cohort):
         raise NotAllowed
     distinct = {each.title: each for each in templates}.values()  # older ones may share a title
     past = [each for each in distinct if queries.day_of(each, cohort) < today(now=now)]

@@ -20,7 +20,7 @@ from portal.models import (
     Reminder,
 )
 from portal.platform import audit, language, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.locks import lock
 from portal.platform.organisations import people_of
@@ -136,7 +136,7 @@ def edit(
     milestone: Milestone, words: MilestoneWords, *, version: int, actor: Actor, now: datetime
 ) -> None:
     """Reword a milestone or move its day, while it is not handed in."""
-    if not policy.works_towards(actor, milestone):
+    if not policy.works_on_milestone(actor, milestone):
         raise NotAllowed
     lock(milestone)
     theirs = {name: getattr(milestone, name) for name in asdict(words)}
@@ -321,7 +321,10 @@ def drop(
         raise Mistake("seen", REWORDED)
     siblings = queries.planned_together(milestone) if together else ()
     dropped = defaultdict(list)
-    for each in (milestone, *(other for other in siblings if policy.judges(actor, other))):
+    for each in (
+        milestone,
+        *(other for other in siblings if policy.judges_milestone(actor, other)),
+    ):
         give_up(each, reason, by_language, actor=actor, now=now)
         dropped[each.participation].append(each)
     for company, theirs in dropped.items():
@@ -428,11 +431,11 @@ def audit_context(
     note: str = "",
     own: bool = True,
     details: dict[str, str] | None = None,
-) -> About:
+) -> AuditContext:
     """Return the audit context; for the company's `own` actions, staff act on its behalf."""
     id = milestone.participation.organisation_id
     helped = own and actor is not PORTAL and not actor.belongs_to(id)
-    return About(
+    return AuditContext(
         organisation_id=id,
         on_behalf_of_id=id if helped else None,
         step=step,

@@ -21,7 +21,7 @@ from portal.models import (
     Reminder,
 )
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.locks import lock
 from portal.platform.reminders import was_reminded
@@ -168,7 +168,7 @@ def accept(offer: Offer, *, name: str, actor: Actor, now: datetime) -> Participa
     end_other_waits(waiting, actor=actor, now=now)
     release_aid(offer)
     support.grant(participation, offer.agreement, actor=actor, now=now)
-    about = About(organisation_id=company_id, step=step, note=name)
+    about = AuditContext(organisation_id=company_id, step=step, note=name)
     audit.record(ApplicationAction.ACCEPTED, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
     mail.queue(
@@ -192,7 +192,7 @@ def add_to_cohort(offer: Offer, *, actor: Actor, now: datetime) -> Participation
             joined_on=today(now=now),
         )
         db.session.add(participation)
-    about = About(organisation_id=application.organisation_id)
+    about = AuditContext(organisation_id=application.organisation_id)
     audit.record(CohortAction.JOINED, participation, actor=actor, now=now, about=about)
     return participation
 
@@ -268,7 +268,7 @@ def record_for_applicant(
 ) -> None:
     """Record in the application's timeline what became of its offer."""
     application = offer.application
-    about = About(organisation_id=application.organisation_id, step=step, note=note)
+    about = AuditContext(organisation_id=application.organisation_id, step=step, note=note)
     audit.record(action, application, actor=actor, now=now, about=about)
 
 
@@ -284,10 +284,10 @@ def promote(application: Application, *, reason: str = "", actor: Actor, now: da
             raise Refused(refused)
         offer = make_offer(application, now=now)
     support.hold_package(offer, now=now)
-    about = About(organisation_id=application.organisation_id, step=step)
+    about = AuditContext(organisation_id=application.organisation_id, step=step)
     audit.record(ApplicationAction.OFFERED, application, actor=actor, now=now, about=about)
     if not is_next:
-        passed = About(internal=True, note=reason)
+        passed = AuditContext(internal=True, note=reason)
         audit.record(
             ApplicationAction.OUT_OF_TURN, application, actor=actor, now=now, about=passed
         )  # fmt: skip
@@ -311,7 +311,7 @@ def release(
         application.waiting_rank = None
         application.closed_reason = message
         application.save_reason(by_language)
-    about = About(organisation_id=application.organisation_id, step=step)
+    about = AuditContext(organisation_id=application.organisation_id, step=step)
     audit.record(ApplicationAction.RELEASED, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
     mail.queue(*letters.release_notice(application, people))

@@ -22,7 +22,7 @@ from portal.models import (
     ProgrammeKind,
 )
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.versions import bump_version, require_version
 from portal.programmes import places
@@ -181,7 +181,7 @@ def move_cohort(cohort: Cohort, move: str, *, actor: Actor, now: datetime) -> No
         cohort_endings.end_cohort(cohort, move, actor=actor, now=now)
         return
     step = COHORT.make(move, cohort, actor=actor, now=now)
-    about = About(step=step)
+    about = AuditContext(step=step)
     audit.record(ProgrammeAction.COHORT_MOVED, cohort, actor=actor, now=now, about=about)
 
 
@@ -226,7 +226,7 @@ def write_agreement(
     if agreement.number == 1:
         for company in cohort_queries.nothing_to_sign(cohort):
             company.agreement = agreement
-    about = About(details={"number": agreement.number})
+    about = AuditContext(details={"number": agreement.number})
     audit.record(ProgrammeAction.AGREEMENT_WRITTEN, cohort, actor=actor, now=now, about=about)
     return agreement
 

@@ -22,7 +22,7 @@ from portal.models import (
     Section,
 )
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes.audit_actions import ProgrammeAction
@@ -278,10 +278,10 @@ def record_change(
     audit.record(action, form.call, actor=actor, now=now, about=audit_context(form, part))
 
 
-def audit_context(form: FormVersion, part: Bilingual | None = None) -> About:
+def audit_context(form: FormVersion, part: Bilingual | None = None) -> AuditContext:
     """Return the audit context: the form version, and the part that changed."""
     part_names = audit.in_both("part", part) if part else {}
-    return About(details={"number": form.number, **part_names}, internal=True)
+    return AuditContext(details={"number": form.number, **part_names}, internal=True)
 
 
 def reword(question: Question, words: QuestionWords) -> None:

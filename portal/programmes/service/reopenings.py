@@ -21,9 +21,9 @@ from portal.models import (
     ReviewState,
 )
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
+from portal.platform.double_submits import is_repeat
 from portal.platform.locks import lock
-from portal.platform.repeats import is_repeat
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.mails import corrections as letters
@@ -51,7 +51,7 @@ def reopen(
     key: UUID | None = None,
 ) -> Reopening:
     """Let an applicant correct some sections, named by their ids, and say what is missing."""
-    if not policy.assesses(actor, application):
+    if not policy.assesses_application(actor, application):
         raise NotAllowed
     lock(application)
     decided = lock_pending_decision(application) is not None
@@ -69,7 +69,7 @@ def reopen(
     reopening.save_reason(by_language)
     application.reopening = reopening
     forget_reminder(application.id, CORRECTION)
-    about = About(organisation_id=application.organisation_id, note=request)
+    about = AuditContext(organisation_id=application.organisation_id, note=request)
     audit.record(ApplicationAction.REOPENED, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
     mail.queue(*letters.correction_request(application, reopening, people=people))
@@ -78,14 +78,14 @@ def reopen(
 
 def close(application: Application, *, actor: Actor, now: datetime) -> None:
     """Close sections before their time: what was sent last counts."""
-    if not policy.assesses(actor, application):
+    if not policy.assesses_application(actor, application):
         raise NotAllowed
     lock(application)
     reopening = application.reopening
     if reopening is None or now >= reopening.until:
         return
     reopening.until = now
-    about = About(organisation_id=application.organisation_id)
+    about = AuditContext(organisation_id=application.organisation_id)
     audit.record(ApplicationAction.CLOSED_AGAIN, application, actor=actor, now=now, about=about)
     if application.state in CORRECTED:
         mail.queue(*letters.closed_early(application, applicants_to_notify(application, now=now)))

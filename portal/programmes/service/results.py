@@ -8,7 +8,7 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import Actor, Application, CallStage, ConflictState, Person, StageResult
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.versions import short_hash
 from portal.programmes import policy
 from portal.programmes.audit_actions import ReviewAction
@@ -68,7 +68,7 @@ def agree_on_score(
     now: datetime,
 ) -> None:
     """Let the score count that a panel agreed on; without one, the mean of the reviews does."""
-    require(policy.assesses(actor, application))
+    require(policy.assesses_application(actor, application))
     stage_id = application.stage_id
     result = queries.result(application.id, stage_id) if stage_id else None
     if stage_id is None or result is None:
@@ -81,7 +81,7 @@ def agree_on_score(
     result.agreed, result.agreed_reason = score, reason if score is not None else ""
     result.agreed_by_id = actor.id if score is not None else None
     update_result(application.id, stage_id)
-    about = About(internal=True)
+    about = AuditContext(internal=True)
     audit.record(ReviewAction.AGREED, application, actor=actor, now=now, about=about)
 
 

@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from portal.core.errors import NotAllowed, Refused, present
+from portal.core.errors import NotAllowed, Refused, require_found
 from portal.core.wording import N_, Bilingual, Quotation, Sentence, quote_reason
 from portal.extensions import db
 from portal.models import (
@@ -15,7 +15,7 @@ from portal.models import (
     Participation,
 )
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.locks import lock
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
@@ -63,7 +63,7 @@ def readmit(
     One that was put back on the waiting list waits no more; a withdrawn application stands again.
     Aid is granted again only if the company has `declared` what it had from others.
     """
-    if not policy.guides(actor, participation):
+    if not policy.guides_company(actor, participation):
         raise NotAllowed
     ids = participation.cohort_id, participation.organisation_id
     lock_organisation(participation.organisation_id)
@@ -76,7 +76,7 @@ def readmit(
         raise Refused(refusal)
     if not declared:
         support.require_nothing_taken_back(participation)
-    departure = present(queries.last_departure(participation))
+    departure = require_found(queries.last_departure(participation))
     why = quote_reason(reason, by_language)
     with calendars_follow(participation.cohort, now=now):
         reinstate_participation(participation, departure, reason=why, actor=actor, now=now)
@@ -92,7 +92,7 @@ def accept_again(application: Application, *, actor: Actor, now: datetime) -> No
     if is_whole and not live_application(application.call, application.organisation_id):
         step = APPLICATION.make("accept_again", application, actor=PORTAL, now=now)
         application.closed_reason = ""
-        about = About(organisation_id=application.organisation_id, step=step)
+        about = AuditContext(organisation_id=application.organisation_id, step=step)
         action = ApplicationAction.ACCEPTED_AGAIN
         audit.record(action, application, actor=actor, now=now, about=about)
 

@@ -23,11 +23,11 @@ from portal.models import (
     ReviewState,
     Tag,
 )
-from portal.platform import audit, mail, newcomers
-from portal.platform.audit import About
+from portal.platform import audit, invitees, mail
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
+from portal.platform.invitees import InvitedPerson, find_or_make
 from portal.platform.locks import lock
-from portal.platform.newcomers import InvitedPerson, find_or_make
 from portal.platform.organisations import organisations_meant
 from portal.platform.reminders import was_reminded
 from portal.programmes import policy
@@ -113,7 +113,7 @@ def describe_refusals(refused: Mapping[str, Sequence[str]]) -> Sentence:
 def link_for(reviewer: Reviewer, *, now: datetime) -> str:
     """Return the link to the invitation; a newcomer chooses a password first."""
     page = f"/programmes/reviews/invitations/{reviewer.id}"
-    return newcomers.link_for(reviewer.person, page, now=now)
+    return invitees.link_for(reviewer.person, page, now=now)
 
 
 def why_no_answer(reviewer: Reviewer, *, actor: Actor) -> Sentence | None:
@@ -127,7 +127,7 @@ def why_no_answer(reviewer: Reviewer, *, actor: Actor) -> Sentence | None:
 
 def accept(reviewer: Reviewer, commitment: Commitment, *, actor: Actor, now: datetime) -> None:
     """Accept an invitation to review, with capacity, trades, ties and confidentiality."""
-    if not policy.reads(actor, reviewer):
+    if not policy.is_invited_reviewer(actor, reviewer):
         raise NotAllowed
     if reason := why_no_answer(reviewer, actor=actor):
         raise Refused(reason)
@@ -196,7 +196,7 @@ def remind_all(stage: CallStage, *, actor: Actor, now: datetime) -> int:
         mail.queue(again or letters.reminder(reviewer, unread))
         reminded += 1
     if reminded:
-        about = About(internal=True)
+        about = AuditContext(internal=True)
         audit.record(ReviewAction.REMINDED, stage.call, actor=actor, now=now, about=about)
     return reminded
 
@@ -215,5 +215,5 @@ def leave_unread(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
 
 def record(action: ReviewAction, reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
     """Record in the call's timeline what became of a reviewer."""
-    about = About(internal=True)
+    about = AuditContext(internal=True)
     audit.record(action, reviewer.stage.call, actor=actor, now=now, about=about)

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from uuid import UUID
 
-from portal.core.errors import Mistake, Refused, present
+from portal.core.errors import Mistake, Refused, require_found
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import (
@@ -21,7 +21,7 @@ from portal.models import (
     SubmittedReview,
 )
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.locks import lock
 from portal.platform.versions import bump_version, require_version
 from portal.programmes import policy
@@ -60,7 +60,7 @@ class Opinion:
 
 def assign(application: Application, reviewer: Reviewer, *, actor: Actor, now: datetime) -> Review:
     """Give an application to a reviewer of the stage that it has reached."""
-    require(policy.assesses(actor, application))
+    require(policy.assesses_application(actor, application))
     if reviewer.state is not ReviewerState.READY or reviewer.stage_id != application.stage_id:
         raise Refused(NOT_READY)
     revision = application.revision
@@ -93,7 +93,7 @@ def fill_in(
     now: datetime,
 ) -> None:
     """Save a review, and submit it if it is finished."""
-    require(policy.reviews(actor, review))
+    require(policy.writes_review(actor, review))
     lock_criteria(review.stage)
     lock(review)
     require_version(review, version, theirs=saved_answers(review))
@@ -224,11 +224,11 @@ def revive(review: Review, move: str, *, actor: Actor, now: datetime) -> None:
     REVIEW.make(move, review, actor=actor, now=now)
     review.void_reason = ""
     if review.submitted_at is None:
-        review.revision = present(review.application.revision)
+        review.revision = require_found(review.application.revision)
     update_result(review.application_id, review.stage_id)
 
 
 def record(action: ReviewAction, review: Review, *, actor: Actor, now: datetime) -> None:
     """Record an internal event in the application's timeline."""
-    about = About(internal=True)
+    about = AuditContext(internal=True)
     audit.record(action, review.application, actor=actor, now=now, about=about)

@@ -21,7 +21,7 @@ from portal.models import (
     StageKind,
 )
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes.audit_actions import ProgrammeAction
@@ -150,5 +150,5 @@ def require_unreached(stage: CallStage) -> None:
 
 def record_stage(call: Call, stage: CallStage, *, actor: Actor, now: datetime) -> None:
     """Record in the call's timeline that a stage was changed."""
-    about = About(details=audit.in_both("part", Bilingual.of(stage, "name")))
+    about = AuditContext(details=audit.in_both("part", Bilingual.of(stage, "name")))
     audit.record(ProgrammeAction.STAGE_CHANGED, call, actor=actor, now=now, about=about)

@@ -18,7 +18,7 @@ from portal.models import (
     StartRule,
 )
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.language import in_both, translate_sentence
 from portal.platform.locks import lock
 from portal.platform.versions import require_version
@@ -49,7 +49,7 @@ def add_requirement(
     programme: Programme, words: RequirementWords, *, key: UUID, actor: Actor, now: datetime
 ) -> StartRequirement:
     """Add a start requirement to a programme. Idempotent by `key`."""
-    if not policy.runs(actor, programme):
+    if not policy.manages_programme(actor, programme):
         raise NotAllowed
     lock_programme(programme.id)
     if here := db.session.get(StartRequirement, key):
@@ -117,7 +117,7 @@ def remove_checks(requirement: StartRequirement) -> None:
 def programme_of(requirement: StartRequirement, *, actor: Actor) -> Programme:
     """Return the programme whose list it is, locked, for whoever runs it."""
     programme = lock_programme(requirement.programme_id)
-    if not policy.runs(actor, programme):
+    if not policy.manages_programme(actor, programme):
         raise NotAllowed
     return programme
 
@@ -133,7 +133,7 @@ def mark_requirement(
 ) -> None:
     """Tick what a company owes or waive it and say why; or say that it is missing after all."""
     participation, requirement = item.participation, item.requirement
-    if not policy.guides(actor, participation):
+    if not policy.guides_company(actor, participation):
         raise NotAllowed
     lock(participation)
     require_open(item, is_done=is_done, now=now)
@@ -151,7 +151,7 @@ def mark_requirement(
     if is_done and check is not None:
         check.waived_because, check.checked_at = waived_because, now
         check.checked_by_id = actor.id
-    about = About(
+    about = AuditContext(
         organisation_id=participation.organisation_id,
         note=waived_because,
         details=audit.in_both("part", in_both(item.title)),

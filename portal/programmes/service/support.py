@@ -233,7 +233,7 @@ def sign(
     Where its aid does not fit today, or earlier aid is not known, nothing is signed, and it goes to
     whoever runs the cohort.
     """
-    if not policy.signs(actor, participation):
+    if not policy.signs_agreement(actor, participation):
         raise NotAllowed
     lock(participation)
     agreement = agreement_to_sign(participation, seen)
@@ -242,7 +242,7 @@ def sign(
     if reason := why_unfit(agreement, company, about=participation, now=now):
         audit.record(
             CohortAction.SIGNING_POSTPONED, participation, actor=actor, now=now,
-            about=audit.About(organisation_id=company.id),
+            about=audit.AuditContext(organisation_id=company.id),
         )  # fmt: skip
         notify_postponement(company, participation.cohort, reason, about=participation, now=now)
         return False
@@ -250,7 +250,7 @@ def sign(
     participation.signed_name, participation.signed_by_id = name, actor.id
     ledger.release(participation)
     grant(participation, agreement, actor=actor, now=now)
-    about = audit.About(organisation_id=company.id, note=name)
+    about = audit.AuditContext(organisation_id=company.id, note=name)
     audit.record(CohortAction.SIGNED, participation, actor=actor, now=now, about=about)
     staff = responsible_staff(participation.cohort, now=now)
     mail.queue(*signature_notice(participation, company_to_notify(participation, now=now), staff))
@@ -297,7 +297,7 @@ def take_back_unused(
         if part + more:
             ledger.take_back(each.entry, part + more, reason=reason, actor=actor, now=now)
     participation.aid_settled_at = now
-    about = audit.About(organisation_id=participation.organisation_id, note=reason)
+    about = audit.AuditContext(organisation_id=participation.organisation_id, note=reason)
     audit.record(CohortAction.AID_SETTLED, participation, actor=actor, now=now, about=about)
 
 
@@ -365,7 +365,9 @@ def note_desk(desk: PlaceUse, months: int, *, actor: Actor, now: datetime) -> No
         return
     place.desk_months = months
     texts = in_both(Sentence(SO_MANY[desk.kind], {"number": months}))
-    about = audit.About(organisation_id=place.organisation_id, details=audit.in_both("part", texts))
+    about = audit.AuditContext(
+        organisation_id=place.organisation_id, details=audit.in_both("part", texts)
+    )
     audit.record(CohortAction.DESK_NOTED, place, actor=actor, now=now, about=about)
 
 

@@ -11,7 +11,7 @@ from portal.core.workflow import Step
 from portal.extensions import db
 from portal.models import PORTAL, Actor, Application, ApplicationState
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.programmes import places
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.queries.cohorts import lock_participation
@@ -52,7 +52,9 @@ def decline_offer(application: Application, *, actor: Actor, now: datetime) -> N
     offer.answered_at, offer.answered_by_id = now, actor.id
     places.give_back(offer.cohort_id)
     release_aid(offer)
-    audit.record(ApplicationAction.DECLINED, offer, actor=actor, now=now, about=About(step=step))
+    audit.record(
+        ApplicationAction.DECLINED, offer, actor=actor, now=now, about=AuditContext(step=step)
+    )
 
 
 def leave_cohort(application: Application, *, actor: Actor, now: datetime) -> None:
@@ -67,7 +69,7 @@ def drop_decision(application: Application, *, actor: Actor, now: datetime) -> N
     if (decision := lock_pending_decision(application)) is None:
         return
     step = DECISION.make("fall_away", decision, actor=actor, now=now)
-    about = About(step=step, internal=True)
+    about = AuditContext(step=step, internal=True)
     audit.record(ApplicationAction.DECISION_FELL_AWAY, decision, actor=actor, now=now, about=about)
 
 
@@ -89,5 +91,5 @@ def end_applications_of_duplicate(organisation_id: UUID, *, now: datetime) -> No
         application.save_reason(MERGED)
         drop_decision(application, actor=PORTAL, now=now)
         release_interview_time(application, now=now)
-        about = About(organisation_id=organisation_id, step=step, note=MERGED.en)
+        about = AuditContext(organisation_id=organisation_id, step=step, note=MERGED.en)
         audit.record(ApplicationAction.WITHDRAWN, application, actor=PORTAL, now=now, about=about)

@@ -112,7 +112,7 @@ def send(questionnaire: Questionnaire, form: SendForm) -> ResponseReturnValue:
     return form.page(
         "programmes/applications/send.html",
         questionnaire=questionnaire,
-        may_send=policy.binds(actor, application),
+        may_send=policy.binds_applicant(actor, application),
         files=files_of(questionnaire),
         section_urls=section_urls(questionnaire),
         **sidebar(questionnaire, number=len(questionnaire.sections) + 1),

@@ -76,7 +76,7 @@ ARRIVALS["programmes.begin"] = begin_for_newcomer
 
 
 @bp.route("/manage/calls/<uuid:id>/begin", methods=["GET", "POST"])
-@allows(policy.runs, on=call_queries.call, form=BeginForOthersForm)
+@allows(policy.manages_programme, on=call_queries.call, form=BeginForOthersForm)
 def begin_for_others(call: Call, form: BeginForOthersForm) -> ResponseReturnValue:
     """Begin a draft on behalf of an organisation."""
     if form.accepted:
@@ -111,7 +111,7 @@ def application(application: Application) -> ResponseReturnValue:
     """Tell where an application stands, what happens next, and when."""
     actor, now = current_actor(), request_time()
     offer, contact = application.open_offer, contact_of(application.call, now=now)
-    assesses, mark = policy.assesses(actor, application), request.args.get("mark")
+    assesses, mark = policy.assesses_application(actor, application), request.args.get("mark")
     context = draft_context if application.state is ApplicationState.DRAFT else sent_context
     return render_template(
         "programmes/applications/application.html",
@@ -124,7 +124,7 @@ def application(application: Application) -> ResponseReturnValue:
         **next_steps(application),
         timeline=audit.timeline(application, mark, internal=assesses),
         may_withdraw=may_withdraw(application),
-        may_bind=policy.binds(actor, application),
+        may_bind=policy.binds_applicant(actor, application),
         may_assess=assesses,
         **context(application),
         **conversation_context(application),
@@ -172,7 +172,7 @@ def answers_context(application: Application) -> dict[str, object]:
 
 def sent_context(application: Application) -> dict[str, object]:
     """Return what was sent and, for the applicant's own people, how to correct it."""
-    if not policy.edits(current_actor(), application):
+    if not policy.edits_application(current_actor(), application):
         return answers_context(application)
     questionnaire = answer_queries.questionnaire_of(application)
     closed = answer_rules.not_answerable(application, now=request_time())
@@ -187,7 +187,7 @@ def sent_context(application: Application) -> dict[str, object]:
 
 
 @bp.post("/applications/<uuid:id>/figures/agree")
-@allows(policy.binds, on=queries.application_with_call)
+@allows(policy.binds_applicant, on=queries.application_with_call)
 def agree_to_figures(application: Application) -> ResponseReturnValue:
     """Agree that we may ask for figures later."""
     figures.agree(application, actor=current_actor(), now=request_time())
@@ -196,7 +196,7 @@ def agree_to_figures(application: Application) -> ResponseReturnValue:
 
 
 @bp.post("/applications/<uuid:id>/figures")
-@allows(policy.binds, on=queries.application_with_call)
+@allows(policy.binds_applicant, on=queries.application_with_call)
 def take_back_figures(application: Application) -> ResponseReturnValue:
     """Take back that we may ask for figures later."""
     figures.take_back(application, actor=current_actor(), now=request_time())
@@ -205,7 +205,7 @@ def take_back_figures(application: Application) -> ResponseReturnValue:
 
 
 @bp.route("/applications/<uuid:id>/withdraw", methods=["GET", "POST"])
-@allows(policy.binds, on=queries.application_with_call, form=WithdrawForm)
+@allows(policy.binds_applicant, on=queries.application_with_call, form=WithdrawForm)
 def withdraw(application: Application, form: WithdrawForm) -> ResponseReturnValue:
     """Withdraw an application, whatever has become of it."""
     actor = current_actor()

@@ -8,7 +8,7 @@ from flask_babel import gettext as _
 from flask_babel import ngettext
 
 from portal.core.alphabet import name_key
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import Application, CallStage, Review, Reviewer
 from portal.programmes import policy
@@ -27,7 +27,7 @@ from portal.web.access import allows, current_actor, request_time
 
 
 @bp.route("/manage/stages/<uuid:id>/share", methods=["GET", "POST"])
-@allows(policy.runs, on=stage_queries.stage, form=ShareOutForm)
+@allows(policy.manages_programme, on=stage_queries.stage, form=ShareOutForm)
 def share_out(stage: CallStage, form: ShareOutForm) -> ResponseReturnValue:
     """Show who would read what, and give it to them."""
     actor, seen = current_actor(), form.seen.data or ""
@@ -61,14 +61,15 @@ def flash_ties(name: str) -> None:
 
 
 @bp.route("/manage/applications/<uuid:id>/reviews", methods=["GET", "POST"])
-@allows(policy.assesses, on=application_with_history, form=GiveForm)
+@allows(policy.assesses_application, on=application_with_history, form=GiveForm)
 def application_reviews(application: Application, form: GiveForm) -> ResponseReturnValue:
     """Show what reviewers gave for an application, and give it to one more."""
     actor = current_actor()
     if form.accepted:
-        reviewer = present(db.session.get(Reviewer, form.reviewer_id.data))
+        reviewer = require_found(db.session.get(Reviewer, form.reviewer_id.data))
         name = reviewer.person.name
-        if service.give(application, reviewer, actor=actor, now=request_time()) is None:
+        review = service.assign_unless_tied(application, reviewer, actor=actor, now=request_time())
+        if review is None:
             flash_ties(name)
             return redirect(url_for(".reviewers", id=reviewer.stage_id))
         flash(_("Given to %(name)s.", name=name), "good")
@@ -84,7 +85,7 @@ def application_reviews(application: Application, form: GiveForm) -> ResponseRet
 
 
 @bp.post("/manage/reviews/<uuid:id>/take-away")
-@allows(policy.assigns, on=queries.any_review)
+@allows(policy.assigns_review, on=queries.any_review)
 def take_review_away(review: Review) -> ResponseReturnValue:
     """Let a review count no more."""
     reviews.take_away(review, reason="staff", actor=current_actor(), now=request_time())
@@ -93,7 +94,7 @@ def take_review_away(review: Review) -> ResponseReturnValue:
 
 
 @bp.route("/manage/applications/<uuid:id>/score", methods=["GET", "POST"])
-@allows(policy.assesses, on=application_with_history, form=AgreedForm)
+@allows(policy.assesses_application, on=application_with_history, form=AgreedForm)
 def agree_on_score(application: Application, form: AgreedForm) -> ResponseReturnValue:
     """Write down the score on which a panel agreed."""
     if not form.accepted:

@@ -32,7 +32,7 @@ TOO_MANY = Sentence(
 
 
 @bp.get("/manage/calls/<uuid:id>/applications")
-@allows(policy.runs, on=call_queries.call)
+@allows(policy.manages_programme, on=call_queries.call)
 def call_applications(call: Call) -> ResponseReturnValue:
     """List the applications to a call that pass a filter."""
     actor, filters = current_actor(), ApplicationFilter.from_address(request.args)
@@ -61,7 +61,7 @@ def filter_of_list() -> dict[str, Any]:
 
 
 @bp.get("/manage/applications/<uuid:id>/next")
-@allows(policy.assesses, on=application_with_call)
+@allows(policy.assesses_application, on=application_with_call)
 def next_application(application: Application) -> ResponseReturnValue:
     """Go on to the application that comes next in the list."""
     filters, args = ApplicationFilter.from_address(request.args), filter_of_list()
@@ -72,7 +72,11 @@ def next_application(application: Application) -> ResponseReturnValue:
 
 
 @bp.get("/manage/calls/<uuid:id>/applications/<any(csv, xlsx):kind>")
-@allows(policy.runs, on=lambda id, kind, *, actor: call_queries.call(id, actor=actor), fresh=True)
+@allows(
+    policy.manages_programme,
+    on=lambda id, kind, *, actor: call_queries.call(id, actor=actor),
+    fresh=True,
+)
 def export_applications(call: Call) -> ResponseReturnValue:
     """Give the listed applications with their answers as a file."""
     actor, filters = current_actor(), ApplicationFilter.from_address(request.args)

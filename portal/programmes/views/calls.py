@@ -36,7 +36,7 @@ from portal.web.forms.form import Form
 
 
 @bp.route("/manage/cohorts/<uuid:id>/calls/new", methods=["GET", "POST"])
-@allows(policy.runs, on=programme_queries.cohort, form=NewCallForm)
+@allows(policy.manages_programme, on=programme_queries.cohort, form=NewCallForm)
 def make_call(cohort: Cohort, form: NewCallForm) -> ResponseReturnValue:
     """Draft a call for a cohort."""
     if not form.accepted:
@@ -59,7 +59,7 @@ def address_of_next(call: Call, *, actor: Actor) -> str:
 
 
 @bp.get("/manage/calls/<uuid:id>")
-@allows(policy.runs, on=queries.call)
+@allows(policy.manages_programme, on=queries.call)
 def manage_call(call: Call) -> ResponseReturnValue:
     """Show staff how far a call is, what it still lacks and what can be done with it."""
     actor, now = current_actor(), request_time()
@@ -83,7 +83,7 @@ def manage_call(call: Call) -> ResponseReturnValue:
 
 
 @bp.route("/manage/calls/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.call, form=EditCallForm)
+@allows(policy.manages_programme, on=queries.call, form=EditCallForm)
 def edit_call(call: Call, form: EditCallForm) -> ResponseReturnValue:
     """Change what a call says."""
     if not form.accepted:
@@ -98,7 +98,7 @@ def edit_call(call: Call, form: EditCallForm) -> ResponseReturnValue:
 
 
 @bp.route("/manage/calls/<uuid:id>/criteria", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.call, form=NewCriterionForm)
+@allows(policy.manages_programme, on=queries.call, form=NewCriterionForm)
 def criteria(call: Call, form: NewCriterionForm) -> ResponseReturnValue:
     """Show the terms of a call, and add one."""
     if not form.accepted:
@@ -112,7 +112,7 @@ def criteria(call: Call, form: NewCriterionForm) -> ResponseReturnValue:
 
 
 @bp.route("/manage/criteria/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.criterion, form=EditCriterionForm)
+@allows(policy.manages_programme, on=queries.criterion, form=EditCriterionForm)
 def edit_criterion(criterion: Criterion, form: EditCriterionForm) -> ResponseReturnValue:
     """Reword a term."""
     if not form.accepted:
@@ -126,7 +126,7 @@ def edit_criterion(criterion: Criterion, form: EditCriterionForm) -> ResponseRet
 
 
 @bp.post("/manage/criteria/<uuid:id>/remove")
-@allows(policy.runs, on=queries.criterion)
+@allows(policy.manages_programme, on=queries.criterion)
 def remove_criterion(criterion: Criterion) -> ResponseReturnValue:
     """Drop a term."""
     service.remove_criterion(criterion, actor=current_actor(), now=request_time())
@@ -135,7 +135,7 @@ def remove_criterion(criterion: Criterion) -> ResponseReturnValue:
 
 
 @bp.post("/manage/criteria/<uuid:id>/up")
-@allows(policy.runs, on=queries.criterion)
+@allows(policy.manages_programme, on=queries.criterion)
 def raise_criterion(criterion: Criterion) -> ResponseReturnValue:
     """Put a term one place earlier."""
     service.move_criterion(criterion, up=True, actor=current_actor(), now=request_time())
@@ -143,7 +143,7 @@ def raise_criterion(criterion: Criterion) -> ResponseReturnValue:
 
 
 @bp.post("/manage/criteria/<uuid:id>/down")
-@allows(policy.runs, on=queries.criterion)
+@allows(policy.manages_programme, on=queries.criterion)
 def lower_criterion(criterion: Criterion) -> ResponseReturnValue:
     """Put a term one place later."""
     service.move_criterion(criterion, up=False, actor=current_actor(), now=request_time())
@@ -151,7 +151,7 @@ def lower_criterion(criterion: Criterion) -> ResponseReturnValue:
 
 
 @bp.route("/manage/calls/<uuid:id>/preview", methods=["GET", "POST"])
-@allows(policy.runs, on=question_queries.call_preview, form=Form)
+@allows(policy.manages_programme, on=question_queries.call_preview, form=Form)
 def preview(subject: CallPreview, form: Form) -> ResponseReturnValue:
     """Show a call and its questions as an applicant will see them, and note that it is right."""
     if form.accepted:
@@ -164,7 +164,7 @@ def preview(subject: CallPreview, form: Form) -> ResponseReturnValue:
 
 
 @bp.route("/manage/calls/<uuid:id>/preview/answers", methods=["GET", "POST"])
-@allows(policy.runs, on=question_queries.call_preview, form=PreviewForm)
+@allows(policy.manages_programme, on=question_queries.call_preview, form=PreviewForm)
 def try_questions(subject: CallPreview, form: PreviewForm) -> ResponseReturnValue:
     """Check answers to the questions of a call as an applicant's are checked, and keep nothing."""
     return preview_page(subject, form)
@@ -185,7 +185,7 @@ def preview_page(subject: CallPreview, form: PreviewForm) -> ResponseReturnValue
 
 
 @bp.route("/manage/calls/<uuid:id>/publish", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.call, form=Form)
+@allows(policy.manages_programme, on=queries.call, form=Form)
 def publish_call(call: Call, form: Form) -> ResponseReturnValue:
     """Say what publishing does and what is still lacking; then publish."""
     actor, now = current_actor(), request_time()
@@ -206,7 +206,7 @@ def publish_call(call: Call, form: Form) -> ResponseReturnValue:
 
 
 @bp.post("/manage/calls/<uuid:id>/unpublish")
-@allows(policy.runs, on=queries.call)
+@allows(policy.manages_programme, on=queries.call)
 def unpublish_call(call: Call) -> ResponseReturnValue:
     """Make a draft of a call that was published too early."""
     service.unpublish_call(call, actor=current_actor(), now=request_time())
@@ -215,7 +215,7 @@ def unpublish_call(call: Call) -> ResponseReturnValue:
 
 
 @bp.route("/manage/calls/<uuid:id>/cancel", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.call, form=CancelCallForm)
+@allows(policy.manages_programme, on=queries.call, form=CancelCallForm)
 def cancel_call(call: Call, form: CancelCallForm) -> ResponseReturnValue:
     """Cancel a call, with a reason that applicants read."""
     actor, now = current_actor(), request_time()
@@ -232,7 +232,7 @@ def cancel_call(call: Call, form: CancelCallForm) -> ResponseReturnValue:
 
 
 @bp.post("/manage/calls/<uuid:id>/decide")
-@allows(policy.runs, on=queries.call)
+@allows(policy.manages_programme, on=queries.call)
 def decide_call(call: Call) -> ResponseReturnValue:
     """Close a call as decided."""
     service.decide_call(call, actor=current_actor(), now=request_time())
@@ -241,7 +241,7 @@ def decide_call(call: Call) -> ResponseReturnValue:
 
 
 @bp.post("/manage/calls/<uuid:id>/archive")
-@allows(policy.runs, on=queries.call)
+@allows(policy.manages_programme, on=queries.call)
 def archive_call(call: Call) -> ResponseReturnValue:
     """Archive a call."""
     service.archive_call(call, actor=current_actor(), now=request_time())

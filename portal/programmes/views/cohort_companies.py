@@ -23,7 +23,7 @@ from portal.web.access import allows, current_actor, request_time
 
 
 @bp.get("/manage/cohorts/<uuid:id>/companies.<any(csv, xlsx):kind>")
-@allows(policy.runs, on=programme_queries.cohort_for_file, fresh=True)
+@allows(policy.manages_programme, on=programme_queries.cohort_for_file, fresh=True)
 def export_companies(cohort: Cohort) -> ResponseReturnValue:
     """Give all companies that the list shows on its pages as a file."""
     chosen, actor, now = CompanyFilter.of(request.args), current_actor(), request_time()
@@ -52,7 +52,7 @@ def company_rows(lines: Sequence[CompanyLine]) -> Iterator[Sequence[object]]:
 
 
 @bp.route("/manage/cohorts/<uuid:id>/write", methods=["GET", "POST"])
-@allows(policy.runs, on=programme_queries.cohort, form=CompanyLetterForm)
+@allows(policy.manages_programme, on=programme_queries.cohort, form=CompanyLetterForm)
 def write_to_companies(cohort: Cohort, form: CompanyLetterForm) -> ResponseReturnValue:
     """Write to companies of a cohort, to each person in their language."""
     if not form.accepted:
@@ -69,7 +69,7 @@ def write_to_companies(cohort: Cohort, form: CompanyLetterForm) -> ResponseRetur
 
 
 @bp.route("/manage/cohorts/<uuid:id>/milestones", methods=["GET", "POST"])
-@allows(policy.runs, on=programme_queries.cohort, form=GiveMilestoneForm)
+@allows(policy.manages_programme, on=programme_queries.cohort, form=GiveMilestoneForm)
 def give_milestone(cohort: Cohort, form: GiveMilestoneForm) -> ResponseReturnValue:
     """Give companies of a cohort milestones of the programme."""
     if not form.accepted:
@@ -77,7 +77,7 @@ def give_milestone(cohort: Cohort, form: GiveMilestoneForm) -> ResponseReturnVal
     actor, now = current_actor(), request_time()
     templates = template_queries.templates(cohort.programme_id)
     chosen = [each for each in templates if each.id in form.template_ids.data]
-    number = milestone_templates.give(
+    number = milestone_templates.plan_from_templates(
         chosen, cohort, form.ids(), due_on=form.due_on.data, actor=actor, now=now
     )
     text = ngettext("%(num)s company has them now.", "%(num)s companies have them now.", number)
@@ -86,7 +86,7 @@ def give_milestone(cohort: Cohort, form: GiveMilestoneForm) -> ResponseReturnVal
 
 
 @bp.post("/manage/cohorts/<uuid:id>/begin")
-@allows(policy.runs, on=programme_queries.cohort)
+@allows(policy.manages_programme, on=programme_queries.cohort)
 def begin_companies(cohort: Cohort) -> ResponseReturnValue:
     """Let all companies of a cohort begin that owe nothing any more."""
     begun, waiting = cohorts.begin_ready(cohort, actor=current_actor(), now=request_time())

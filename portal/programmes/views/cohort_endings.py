@@ -21,7 +21,7 @@ from portal.web.access import allows, current_actor, request_time
 
 
 @bp.route("/manage/cohorts/<uuid:id>/end/<any(complete, cancel):move>", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.cohort_ending, form=EndCohortForm)
+@allows(policy.manages_programme, on=queries.cohort_ending, form=EndCohortForm)
 def end_cohort(ending: CohortEnding, form: EndCohortForm) -> ResponseReturnValue:
     """Name what is open in a cohort, settle it, and complete or cancel the cohort."""
     cohort, actor, now = ending.cohort, current_actor(), request_time()
@@ -54,7 +54,7 @@ def ending_page(ending: CohortEnding, form: EndCohortForm) -> ResponseReturnValu
 
 
 @bp.route("/manage/cohorts/<uuid:id>/reopen", methods=["GET", "POST"])
-@allows(policy.runs, on=programme_queries.cohort, form=ReopenCohortForm)
+@allows(policy.manages_programme, on=programme_queries.cohort, form=ReopenCohortForm)
 def reopen_cohort(cohort: Cohort, form: ReopenCohortForm) -> ResponseReturnValue:
     """Bring back a cohort that somebody else ended."""
     actor = current_actor()

@@ -28,7 +28,7 @@ def redirect_to_session(session: CohortSession) -> ResponseReturnValue:
 
 
 @bp.route("/manage/cohorts/<uuid:id>/sessions/new", methods=["GET", "POST"])
-@allows(policy.runs, on=programme_queries.cohort, form=PlanSessionForm)
+@allows(policy.manages_programme, on=programme_queries.cohort, form=PlanSessionForm)
 def plan_cohort_session(cohort: Cohort, form: PlanSessionForm) -> ResponseReturnValue:
     """Plan a session of a whole cohort."""
     if not form.accepted:
@@ -59,7 +59,7 @@ def cohort_sessions(cohort: Cohort) -> ResponseReturnValue:
 @sees(on=queries.cohort_session)
 def cohort_session(session: CohortSession) -> ResponseReturnValue:
     """Show when and where a cohort meets; to staff also who came."""
-    runs = policy.runs(current_actor(), session)
+    runs = policy.manages_programme(current_actor(), session)
     return render_template(
         "programmes/sessions/session.html",
         session=session,
@@ -82,7 +82,7 @@ def cohort_session_calendar(session: CohortSession) -> ResponseReturnValue:
 
 
 @bp.route("/manage/sessions/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.cohort_session, form=EditSessionForm)
+@allows(policy.manages_programme, on=queries.cohort_session, form=EditSessionForm)
 def edit_cohort_session(session: CohortSession, form: EditSessionForm) -> ResponseReturnValue:
     """Change a session that is to come."""
     if not form.accepted:
@@ -100,7 +100,7 @@ def edit_cohort_session(session: CohortSession, form: EditSessionForm) -> Respon
 
 
 @bp.post("/manage/sessions/<uuid:id>/cancel")
-@allows(policy.runs, on=queries.cohort_session)
+@allows(policy.manages_programme, on=queries.cohort_session)
 def cancel_cohort_session(session: CohortSession) -> ResponseReturnValue:
     """Cancel a session that is to come, or say that one did not take place."""
     now = request_time()
@@ -116,7 +116,7 @@ def cancel_cohort_session(session: CohortSession) -> ResponseReturnValue:
 
 
 @bp.route("/manage/sessions/<uuid:id>/attendance", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.cohort_session, form=AttendanceForm)
+@allows(policy.manages_programme, on=queries.cohort_session, form=AttendanceForm)
 def attendance(session: CohortSession, form: AttendanceForm) -> ResponseReturnValue:
     """Say which companies came to a session."""
     if not form.accepted:

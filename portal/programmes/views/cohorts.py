@@ -8,7 +8,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.aid.queries.ledger import entries_about
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.models import Actor, Cohort, Organisation, Participation, ParticipationState
 from portal.platform import audit
 from portal.platform.cluster import today
@@ -38,8 +38,8 @@ from portal.programmes.queries.register_figures import record_to_use
 from portal.programmes.rules.cohort_needs import Need
 from portal.programmes.rules.cohorts import (
     is_for_the_record,
-    is_told,
     not_in_cohort,
+    should_notify,
     without_days,
 )
 from portal.programmes.rules.offers import OVER, no_free_place
@@ -62,7 +62,7 @@ NEW = ParticipationState.ONBOARDING
 def cohort(cohort: Cohort) -> ResponseReturnValue:
     """Show staff which companies need somebody, and companies what is theirs."""
     actor, now, mark = current_actor(), request_time(), request.args.get("mark")
-    if policy.runs(actor, cohort):
+    if policy.manages_programme(actor, cohort):
         return followed_companies(cohort, mark, actor=actor, now=now)
     page = queries.companies(cohort, mark=mark, actor=actor)
     ids = [row.id for row in page.rows]
@@ -99,7 +99,7 @@ def followed_companies(
 
 
 @bp.route("/manage/cohorts/<uuid:id>/admit", methods=["GET", "POST"])
-@allows(policy.runs, on=programme_queries.cohort, form=AdmitForm)
+@allows(policy.manages_programme, on=programme_queries.cohort, form=AdmitForm)
 def admit(cohort: Cohort, form: AdmitForm) -> ResponseReturnValue:
     """Take a company into a cohort without an application."""
     if not form.accepted:
@@ -142,7 +142,7 @@ def warn_of_unconfirmed(company: Organisation, participation: Participation) -> 
 
 def flash_told(participation: Participation, text: str) -> None:
     """Say what happened and that the company is told, unless it got no letter."""
-    if is_told(participation):
+    if should_notify(participation):
         flash_read_by(queries.company_to_notify(participation, now=request_time()), text)
     else:
         flash(_("Saved."))
@@ -158,7 +158,7 @@ def redirect_to_cohort(id: UUID) -> ResponseReturnValue:
 def participation(participation: Participation) -> ResponseReturnValue:
     """Show how a company takes part: who is responsible, its milestones, what happened."""
     actor, now = current_actor(), request_time()
-    guides = policy.guides(actor, participation)
+    guides = policy.guides_company(actor, participation)
     return render_template(
         "programmes/cohorts/participation.html", participation=participation,
         milestones=queries.milestones(participation, actor=actor),
@@ -168,7 +168,7 @@ def participation(participation: Participation) -> ResponseReturnValue:
         closed=closure_figure(record_to_use(participation.organisation)) if guides else None,
         has_desk=guides and support_queries.brings_desk(participation),
         waits_for_agreement=guides and queries.waits_for_agreement(participation),
-        signs=policy.signs(actor, participation), is_told=is_told(participation),
+        signs=policy.signs_agreement(actor, participation), is_told=should_notify(participation),
         signers=() if guides else queries.people_to_sign(participation, now=now),
         joined_because=queries.why_it_joined(participation) if participation.left_on else "",
         start=start_queries.start_items(participation) if participation.state is NEW else (),
@@ -195,14 +195,15 @@ def name_responsible(participation: Participation, form: ResponsibleForm) -> Res
 
 
 @bp.route("/participations/<uuid:id>/days", methods=["GET", "POST"])
-@allows(policy.guides, on=queries.participation, form=CompanyDaysForm)
+@allows(policy.guides_company, on=queries.participation, form=CompanyDaysForm)
 def correct_days(participation: Participation, form: CompanyDaysForm) -> ResponseReturnValue:
     """Correct the first and the last day of a company in its cohort."""
     now = request_time()
     if not form.accepted:
         closed = without_days(participation, today=today(now=now))
         return form.page("programmes/cohorts/days.html", participation=participation, closed=closed)
-    first, last = present(form.joined_on.data), form.left_on.data if "left_on" in form else None
+    first = require_found(form.joined_on.data)
+    last = form.left_on.data if "left_on" in form else None
     version, actor = form.edited_version.data, current_actor()
     cohort_days.correct_days(participation, first, last, version=version, actor=actor, now=now)
     flash(_("Saved."))
@@ -210,7 +211,7 @@ def correct_days(participation: Participation, form: CompanyDaysForm) -> Respons
 
 
 @bp.route("/participations/<uuid:id>/next", methods=["GET", "POST"])
-@allows(policy.guides, on=queries.participation, form=NextStepForm)
+@allows(policy.guides_company, on=queries.participation, form=NextStepForm)
 def name_next_step(participation: Participation, form: NextStepForm) -> ResponseReturnValue:
     """Say in which programme a company goes on."""
     if not form.accepted:
@@ -223,7 +224,7 @@ def name_next_step(participation: Participation, form: NextStepForm) -> Response
 
 
 @bp.post("/participations/<uuid:id>/<any(begin, not_begun, pause, resume, graduate):move>")
-@allows(policy.guides, on=queries.participation_to_move)
+@allows(policy.guides_company, on=queries.participation_to_move)
 def move_participation(moved: ParticipationMove) -> ResponseReturnValue:
     """Let a company begin, pause, go on or graduate."""
     service.move(moved.participation, moved.move, actor=current_actor(), now=request_time())
@@ -239,7 +240,7 @@ def departure_page(form: Form, participation: Participation, move: str) -> Respo
 
 
 @bp.route("/participations/<uuid:id>/finish", methods=["GET", "POST"])
-@allows(policy.guides, on=queries.participation, form=TerminationForm)
+@allows(policy.guides_company, on=queries.participation, form=TerminationForm)
 def finish_participation(
     participation: Participation, form: TerminationForm
 ) -> ResponseReturnValue:
@@ -258,7 +259,7 @@ def finish_participation(
 
 
 @bp.route("/participations/<uuid:id>/leave", methods=["GET", "POST"])
-@allows(policy.leaves, on=queries.participation, form=DepartureForm)
+@allows(policy.leaves_cohort, on=queries.participation, form=DepartureForm)
 def leave_cohort(participation: Participation, form: DepartureForm) -> ResponseReturnValue:
     """Let a company leave before the end."""
     if not form.accepted:
@@ -270,7 +271,7 @@ def leave_cohort(participation: Participation, form: DepartureForm) -> ResponseR
 
 
 @bp.route("/participations/<uuid:id>/terminate", methods=["GET", "POST"])
-@allows(policy.guides, on=queries.participation, form=EndForm)
+@allows(policy.guides_company, on=queries.participation, form=EndForm)
 def end_participation(participation: Participation, form: EndForm) -> ResponseReturnValue:
     """End a company's participation."""
     if not form.accepted:
@@ -288,7 +289,7 @@ def end_participation(participation: Participation, form: EndForm) -> ResponseRe
             participation, reason=reason, by_language=texts, actor=actor, now=now
         )
         text = _("The company is on the waiting list again, and it is told. Its place is free.")
-        flash_applicant_told(present(came_by), text)
+        flash_applicant_told(require_found(came_by), text)
     else:
         service.terminate(participation, reason=reason, by_language=texts, actor=actor, now=now)
         flash_told(participation, _("The participation has ended. Its place is free."))
@@ -296,7 +297,7 @@ def end_participation(participation: Participation, form: EndForm) -> ResponseRe
 
 
 @bp.route("/participations/<uuid:id>/readmit", methods=["GET", "POST"])
-@allows(policy.guides, on=queries.participation, form=ReadmitForm)
+@allows(policy.guides_company, on=queries.participation, form=ReadmitForm)
 def readmit(participation: Participation, form: ReadmitForm) -> ResponseReturnValue:
     """Take a company back that left its cohort."""
     if not form.accepted:

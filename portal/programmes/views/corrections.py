@@ -46,12 +46,12 @@ def versions(sent: SentApplication) -> ResponseReturnValue:
         application=sent.application,
         revisions=sent.revisions,
         compared=compare(sent, before, after) if before and after else None,
-        may_assess=policy.assesses(current_actor(), sent.application),
+        may_assess=policy.assesses_application(current_actor(), sent.application),
     )
 
 
 @bp.route("/manage/applications/<uuid:id>/reopen", methods=["GET", "POST"])
-@allows(policy.assesses, on=application_with_call, form=ReopenForm)
+@allows(policy.assesses_application, on=application_with_call, form=ReopenForm)
 def reopen(application: Application, form: ReopenForm) -> ResponseReturnValue:
     """Have an applicant correct some pages of what was sent."""
     if form.accepted and form.until.data:
@@ -73,7 +73,7 @@ def reopen(application: Application, form: ReopenForm) -> ResponseReturnValue:
 
 
 @bp.post("/manage/applications/<uuid:id>/close-again")
-@allows(policy.assesses, on=application_with_call)
+@allows(policy.assesses_application, on=application_with_call)
 def close_again(application: Application) -> ResponseReturnValue:
     """Close what was opened again before its time."""
     reopenings.close(application, actor=current_actor(), now=request_time())

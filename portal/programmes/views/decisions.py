@@ -43,7 +43,7 @@ from portal.web.access import allows, current_actor, request_time
 
 
 @bp.route("/manage/applications/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.assesses, on=application_with_history, form=ChecklistForm)
+@allows(policy.assesses_application, on=application_with_history, form=ChecklistForm)
 def assess(application: Application, form: ChecklistForm) -> ResponseReturnValue:
     """Show an application to those who decide on it; what they fill in is its checklist."""
     if form.accepted:
@@ -92,7 +92,7 @@ def redirect_to_decision(application: Application) -> ResponseReturnValue:
 
 
 @bp.post("/manage/applications/<uuid:id>/take-in")
-@allows(policy.assesses, on=application_with_call, form=TakeInForm)
+@allows(policy.assesses_application, on=application_with_call, form=TakeInForm)
 def take_in(application: Application, form: TakeInForm) -> ResponseReturnValue:
     """Take an application into assessment."""
     if form.accepted:
@@ -103,7 +103,7 @@ def take_in(application: Application, form: TakeInForm) -> ResponseReturnValue:
 
 
 @bp.route("/manage/applications/<uuid:id>/assess-again", methods=["GET", "POST"])
-@allows(policy.assesses, on=application_with_call, form=AssessAgainForm)
+@allows(policy.assesses_application, on=application_with_call, form=AssessAgainForm)
 def assess_again(application: Application, form: AssessAgainForm) -> ResponseReturnValue:
     """Assess once more what was decided by mistake."""
     if form.accepted:
@@ -124,7 +124,7 @@ def assess_again(application: Application, form: AssessAgainForm) -> ResponseRet
 
 
 @bp.route("/manage/applications/<uuid:id>/decision", methods=["GET", "POST"])
-@allows(policy.assesses, on=application_with_history, form=DecisionForm)
+@allows(policy.assesses_application, on=application_with_history, form=DecisionForm)
 def prepare_decision(application: Application, form: DecisionForm) -> ResponseReturnValue:
     """Prepare a decision, or reword it."""
     if form.accepted:
@@ -145,7 +145,7 @@ def prepare_decision(application: Application, form: DecisionForm) -> ResponseRe
 
 
 @bp.route("/manage/decisions/<uuid:id>/approve", methods=["GET", "POST"])
-@allows(policy.approves, on=queries.decision, form=ApproveForm)
+@allows(policy.approves_decision, on=queries.decision, form=ApproveForm)
 def approve_decision(decision: ApplicationDecision, form: ApproveForm) -> ResponseReturnValue:
     """Show a decision to somebody who did not prepare it, and let them agree."""
     if form.accepted:
@@ -174,7 +174,7 @@ def taken_over_from(before: str) -> str:
 
 
 @bp.post("/manage/decisions/<uuid:id>/revoke")
-@allows(policy.prepares, on=queries.decision)
+@allows(policy.prepares_decision, on=queries.decision)
 def revoke_decision(decision: ApplicationDecision) -> ResponseReturnValue:
     """Take back a decision that nobody outside has heard of."""
     service.revoke(decision, actor=current_actor(), now=request_time())
@@ -183,7 +183,7 @@ def revoke_decision(decision: ApplicationDecision) -> ResponseReturnValue:
 
 
 @bp.post("/manage/decisions/<uuid:id>/publish")
-@allows(policy.prepares, on=queries.decision)
+@allows(policy.prepares_decision, on=queries.decision)
 def publish_decision(decision: ApplicationDecision) -> ResponseReturnValue:
     """Let one decision take effect."""
     service.publish(decision, actor=current_actor(), now=request_time())
@@ -205,7 +205,7 @@ def publish_and_count(approved: ApprovedDecisions, *, seen: str | None) -> str:
 
 
 @bp.route("/manage/calls/<uuid:id>/decisions", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.approved_decisions, form=PublishAllForm)
+@allows(policy.manages_programme, on=queries.approved_decisions, form=PublishAllForm)
 def publish_decisions(approved: ApprovedDecisions, form: PublishAllForm) -> ResponseReturnValue:
     """Show the approved decisions of a call, and publish them together."""
     if form.accepted:

@@ -22,7 +22,7 @@ from portal.web.flashes import flash_read_by
 
 
 @bp.route("/manage/calls/<uuid:id>/extensions", methods=["GET", "POST"])
-@allows(policy.runs, on=call_queries.call, form=CallExtensionForm)
+@allows(policy.manages_programme, on=call_queries.call, form=CallExtensionForm)
 def extensions(call: Call, form: CallExtensionForm) -> ResponseReturnValue:
     """Show who has more time than others to answer a call, and give it to somebody."""
     if form.accepted:
@@ -45,7 +45,7 @@ def extensions(call: Call, form: CallExtensionForm) -> ResponseReturnValue:
 
 
 @bp.post("/manage/extensions/<uuid:id>/take-back")
-@allows(policy.runs, on=queries.extension)
+@allows(policy.manages_programme, on=queries.extension)
 def take_extension_back(extension: DeadlineExtension) -> ResponseReturnValue:
     """Take back the time that was given to the wrong organisation."""
     service.take_back(extension, actor=current_actor(), now=request_time())
@@ -55,7 +55,7 @@ def take_extension_back(extension: DeadlineExtension) -> ResponseReturnValue:
 
 
 @bp.route("/manage/applications/<uuid:id>/extend", methods=["GET", "POST"])
-@allows(policy.assesses, on=application_with_call, form=ExtensionForm)
+@allows(policy.assesses_application, on=application_with_call, form=ExtensionForm)
 def extend(application: Application, form: ExtensionForm) -> ResponseReturnValue:
     """Give an applicant more time."""
     call = application.call

@@ -34,7 +34,7 @@ def make_figure(form: FigureForm) -> ResponseReturnValue:
 
 
 @bp.route("/manage/figures/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.figure, form=EditFigureForm)
+@allows(policy.manages_programme, on=queries.figure, form=EditFigureForm)
 def edit_figure(figure: Figure, form: EditFigureForm) -> ResponseReturnValue:
     """Change what a figure is called."""
     if not form.accepted:
@@ -48,7 +48,7 @@ def edit_figure(figure: Figure, form: EditFigureForm) -> ResponseReturnValue:
 
 
 @bp.post("/manage/figures/<uuid:id>/<any(archive, restore):move>")
-@allows(policy.runs, on=queries.figure_to_move)
+@allows(policy.manages_programme, on=queries.figure_to_move)
 def move_figure(moved: FigureMove) -> ResponseReturnValue:
     """Ask for a figure no more, or again."""
     action = service.archive_figure if moved.move == "archive" else service.restore_figure
@@ -58,7 +58,7 @@ def move_figure(moved: FigureMove) -> ResponseReturnValue:
 
 
 @bp.route("/manage/programmes/<uuid:id>/figures", methods=["GET", "POST"])
-@allows(policy.runs, on=programme_queries.programme, form=EditPlanForm)
+@allows(policy.manages_programme, on=programme_queries.programme, form=EditPlanForm)
 def plan_figures(programme: Programme, form: EditPlanForm) -> ResponseReturnValue:
     """Say which figures a programme asks for, and when."""
     if not form.accepted:

@@ -25,7 +25,7 @@ from portal.web.forms.form import Form
 
 
 @bp.route("/manage/programmes/<uuid:id>/reports", methods=["GET", "POST"])
-@allows(policy.runs, on=programme_queries.programme, form=ReportForm)
+@allows(policy.manages_programme, on=programme_queries.programme, form=ReportForm)
 def funder_reports(programme: Programme, form: ReportForm) -> ResponseReturnValue:
     """List the reports on a programme, and ask for another."""
     if form.accepted:
@@ -38,7 +38,7 @@ def funder_reports(programme: Programme, form: ReportForm) -> ResponseReturnValu
 
 
 @bp.get("/manage/reports/<uuid:id>")
-@allows(policy.reports, on=queries.report, form=HandOverForm)
+@allows(policy.manages_report, on=queries.report, form=HandOverForm)
 def funder_report(report: FunderReport, form: HandOverForm) -> ResponseReturnValue:
     """Show a report with the list behind each number, or how far it has come."""
     if report.state is ReportState.MAKING:
@@ -62,7 +62,7 @@ def page_of(report: FunderReport, form: HandOverForm) -> ResponseReturnValue:
 
 
 @bp.post("/manage/reports/<uuid:id>/hand-over")
-@allows(policy.reports, on=queries.report, form=HandOverForm)
+@allows(policy.manages_report, on=queries.report, form=HandOverForm)
 def hand_over_report(report: FunderReport, form: HandOverForm) -> ResponseReturnValue:
     """Hand a report over: from then on it stays as it is."""
     if not form.accepted:
@@ -74,7 +74,7 @@ def hand_over_report(report: FunderReport, form: HandOverForm) -> ResponseReturn
 
 
 @bp.post("/manage/reports/<uuid:id>/discard")
-@allows(policy.reports, on=queries.report, form=Form)
+@allows(policy.manages_report, on=queries.report, form=Form)
 def discard_report(report: FunderReport, form: Form) -> ResponseReturnValue:
     """Throw away a report that nobody was given."""
     programme_id = report.programme_id
@@ -84,7 +84,7 @@ def discard_report(report: FunderReport, form: Form) -> ResponseReturnValue:
 
 
 @bp.post("/manage/reports/<uuid:id>/again")
-@allows(policy.reports, on=queries.report, form=Form)
+@allows(policy.manages_report, on=queries.report, form=Form)
 def make_report_again(report: FunderReport, form: Form) -> ResponseReturnValue:
     """Make a report that nobody was given from the records as they are now."""
     new_report = service.make_again(report, actor=current_actor(), now=request_time())
@@ -92,7 +92,7 @@ def make_report_again(report: FunderReport, form: Form) -> ResponseReturnValue:
 
 
 @bp.get("/manage/reports/<uuid:id>/copy")
-@allows(policy.reports, on=queries.report)
+@allows(policy.manages_report, on=queries.report)
 def report_copy(report: FunderReport) -> ResponseReturnValue:
     """Send the funder's copy: a document, or a workbook."""
     if report.state is ReportState.MAKING:
@@ -112,7 +112,7 @@ def report_copy(report: FunderReport) -> ResponseReturnValue:
 
 
 @bp.route("/manage/programmes/<uuid:id>/budget", methods=["GET", "POST"])
-@allows(policy.runs, on=programme_queries.programme, form=NewBudgetLineForm)
+@allows(policy.manages_programme, on=programme_queries.programme, form=NewBudgetLineForm)
 def budget(programme: Programme, form: NewBudgetLineForm) -> ResponseReturnValue:
     """Show what a programme may spend, and what it spent."""
     if form.accepted:
@@ -126,7 +126,7 @@ def budget(programme: Programme, form: NewBudgetLineForm) -> ResponseReturnValue
 
 
 @bp.route("/manage/budget/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.spends, on=queries.budget_line, form=ExpenseForm)
+@allows(policy.manages_budget, on=queries.budget_line, form=ExpenseForm)
 def expenses(line: BudgetLine, form: ExpenseForm) -> ResponseReturnValue:
     """Show what was paid from a line of the budget, and enter more."""
     if form.accepted:
@@ -139,7 +139,7 @@ def expenses(line: BudgetLine, form: ExpenseForm) -> ResponseReturnValue:
 
 
 @bp.route("/manage/budget/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.spends, on=queries.budget_line, form=BudgetLineForm)
+@allows(policy.manages_budget, on=queries.budget_line, form=BudgetLineForm)
 def edit_budget_line(line: BudgetLine, form: BudgetLineForm) -> ResponseReturnValue:
     """Put a line of the budget right."""
     if not form.accepted:
@@ -153,7 +153,7 @@ def edit_budget_line(line: BudgetLine, form: BudgetLineForm) -> ResponseReturnVa
 
 
 @bp.post("/manage/budget/<uuid:id>/remove")
-@allows(policy.spends, on=queries.budget_line, form=Form)
+@allows(policy.manages_budget, on=queries.budget_line, form=Form)
 def remove_budget_line(line: BudgetLine, form: Form) -> ResponseReturnValue:
     """Take a line off the budget that nothing was paid from."""
     programme_id = line.programme_id

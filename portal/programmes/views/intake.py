@@ -20,7 +20,7 @@ from portal.web.access import allows, current_actor, request_time
 
 
 @bp.route("/manage/calls/<uuid:id>/take-in", methods=["GET", "POST"])
-@allows(policy.runs, on=call_queries.call, form=TakeInTogetherForm)
+@allows(policy.manages_programme, on=call_queries.call, form=TakeInTogetherForm)
 def take_in_together(call: Call, form: TakeInTogetherForm) -> ResponseReturnValue:
     """Show the new applications beside the terms of their call, and take in what is ticked."""
     if not form.accepted:

@@ -19,7 +19,7 @@ from portal.web.access import allows, current_actor, request_time
 
 
 @bp.route("/manage/stages/<uuid:id>/times", methods=["GET", "POST"])
-@allows(policy.runs, on=stage_queries.stage, form=OfferTimesForm)
+@allows(policy.manages_programme, on=stage_queries.stage, form=OfferTimesForm)
 def interview_times(stage: CallStage, form: OfferTimesForm) -> ResponseReturnValue:
     """Show who comes when, and offer more times."""
     actor = current_actor()
@@ -55,7 +55,7 @@ def remove_interview_time(time: InterviewTime) -> ResponseReturnValue:
 
 
 @bp.route("/applications/<uuid:id>/time", methods=["GET", "POST"])
-@allows(policy.fills_in, on=application_with_call, form=TakeTimeForm)
+@allows(policy.fills_in_application, on=application_with_call, form=TakeTimeForm)
 def take_interview_time(application: Application, form: TakeTimeForm) -> ResponseReturnValue:
     """Choose when to talk."""
     if form.accepted:

@@ -20,7 +20,7 @@ from portal.web.access import allows, current_actor, request_time
 
 
 @bp.route("/manage/stages/<uuid:id>/decide", methods=["GET", "POST"])
-@allows(policy.runs, on=stage_queries.stage, form=DecideTogetherForm)
+@allows(policy.manages_programme, on=stage_queries.stage, form=DecideTogetherForm)
 def decide_together(stage: CallStage, form: DecideTogetherForm) -> ResponseReturnValue:
     """Prepare one decision for several applications."""
     if not form.accepted:
@@ -42,7 +42,7 @@ def decide_together(stage: CallStage, form: DecideTogetherForm) -> ResponseRetur
 
 
 @bp.route("/manage/calls/<uuid:id>/approve", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.drafted_decisions, form=ApproveTogetherForm)
+@allows(policy.manages_programme, on=queries.drafted_decisions, form=ApproveTogetherForm)
 def approve_together(drafted: DraftedDecisions, form: ApproveTogetherForm) -> ResponseReturnValue:
     """Read what others prepared, letter by letter, and agree to many at once."""
     if not form.accepted:

@@ -57,21 +57,21 @@ def open_hours(mentor: Mentor, form: OpenHoursForm) -> ResponseReturnValue:
 def session(session: MentorSession) -> ResponseReturnValue:
     """Show an hour with a mentor: when, what about, what became of it, what can be done."""
     actor, now = current_actor(), request_time()
-    begun = session.starts_at <= now
+    begun, is_mentor = session.starts_at <= now, policy.is_session_mentor(actor, session)
     moves = MENTOR_SESSION.open_to(session, actor=actor)
     agreed = rules.agreed_points(session.agreed)
-    plans = agreed and rules.can_be_planned(session) and policy.arranges(actor, session)
+    plans = agreed and rules.can_be_planned(session) and policy.arranges_session(actor, session)
     plans = plans and not mentor_reports.is_former_mentor(session, actor=actor)
     return render_template(
         "programmes/mentors/session.html",
         session=session,
         moves={move.name for move in moves if not move.unless(session, now=now)},
         begun=begun,
-        is_mentor=policy.holds(actor, session),
-        is_company=policy.comes(actor, session),
-        hosts=policy.hosts(actor, session),
+        is_mentor=is_mentor,
+        is_company=policy.is_of_booking_company(actor, session),
+        hosts=policy.hosts_session(actor, session),
         settles=policy.resolves_dispute(actor, session),
-        bookable=not begun and policy.books(actor, session) and not policy.holds(actor, session),
+        bookable=not begun and not is_mentor and policy.books_session(actor, session),
         reads_staff_notes=policy.reads_staff_notes(actor, session),
         agreed=agreed,
         plan_form=PlanAgreedForm.about(session) if plans else None,
@@ -84,7 +84,7 @@ def redirect_to_session(session: MentorSession) -> ResponseReturnValue:
 
 
 @bp.get("/sessions/<uuid:id>/calendar.ics")
-@allows(policy.arranges, on=queries.session)
+@allows(policy.arranges_session, on=queries.session)
 def session_calendar(session: MentorSession) -> Response:
     """Give the entry of an hour, to be saved in a calendar."""
     content = calendar.write_calendar(
@@ -96,7 +96,7 @@ def session_calendar(session: MentorSession) -> Response:
 
 
 @bp.route("/sessions/<uuid:id>/book", methods=["GET", "POST"])
-@allows(policy.books, on=queries.session_to_book, form=BookForm)
+@allows(policy.books_session, on=queries.session_to_book, form=BookForm)
 def book(session: MentorSession, form: BookForm) -> ResponseReturnValue:
     """Book a time for a company."""
     if not form.accepted:
@@ -125,7 +125,7 @@ def offer_others(session: MentorSession, form: BookForm) -> ResponseReturnValue:
 
 
 @bp.route("/sessions/<uuid:id>/move", methods=["GET", "POST"])
-@allows(policy.hosts, on=queries.session, form=MoveSessionForm)
+@allows(policy.hosts_session, on=queries.session, form=MoveSessionForm)
 def move(session: MentorSession, form: MoveSessionForm) -> ResponseReturnValue:
     """Move a time that is booked."""
     if not form.accepted:
@@ -142,7 +142,7 @@ def move(session: MentorSession, form: MoveSessionForm) -> ResponseReturnValue:
 
 
 @bp.route("/sessions/<uuid:id>/cancel", methods=["GET", "POST"])
-@allows(policy.arranges, on=queries.session, form=CancelSessionForm)
+@allows(policy.arranges_session, on=queries.session, form=CancelSessionForm)
 def cancel(session: MentorSession, form: CancelSessionForm) -> ResponseReturnValue:
     """Cancel a time that is booked."""
     if not form.accepted:
@@ -159,12 +159,12 @@ def cancel(session: MentorSession, form: CancelSessionForm) -> ResponseReturnVal
 
 
 @bp.post("/sessions/<uuid:id>/remove")
-@allows(policy.hosts, on=queries.session)
+@allows(policy.hosts_session, on=queries.session)
 def remove(session: MentorSession) -> ResponseReturnValue:
     """Take back a time that nobody has booked."""
     service.remove(session, actor=current_actor(), now=request_time())
     flash(_("The time is taken back."), "good")
-    own = policy.holds(current_actor(), session)
+    own = policy.is_session_mentor(current_actor(), session)
     return redirect(url_for(".week") if own else url_for(".mentor", id=session.mentor_id))
 
 
@@ -179,7 +179,7 @@ def remove_free(mentor: Mentor) -> ResponseReturnValue:
 
 
 @bp.route("/sessions/<uuid:id>/report", methods=["GET", "POST"])
-@allows(policy.holds, on=queries.session, form=ReportForm)
+@allows(policy.is_session_mentor, on=queries.session, form=ReportForm)
 def report(session: MentorSession, form: ReportForm) -> ResponseReturnValue:
     """Say as a mentor whether one met, and write down what was said and agreed."""
     if not form.accepted:
@@ -208,7 +208,7 @@ def flash_saved(session: MentorSession, form: ReportForm) -> None:
 
 
 @bp.post("/sessions/<uuid:id>/<any(held, mentor, company):outcome>")
-@allows(policy.comes, on=queries.session_with_outcome)
+@allows(policy.is_of_booking_company, on=queries.session_with_outcome)
 def confirm(subject: queries.SessionOutcome) -> ResponseReturnValue:
     """Say as a company whether one met, or who did not come."""
     absent = None if subject.outcome == "held" else SessionSide.of(subject.outcome)
@@ -238,7 +238,7 @@ def settle(session: MentorSession, form: DisputeForm) -> ResponseReturnValue:
 
 
 @bp.route("/sessions/<uuid:id>/milestones", methods=["GET", "POST"])
-@allows(policy.arranges, on=queries.session, form=PlanAgreedForm)
+@allows(policy.arranges_session, on=queries.session, form=PlanAgreedForm)
 def plan_agreed(session: MentorSession, form: PlanAgreedForm) -> ResponseReturnValue:
     """Make milestones of what was agreed."""
     if not form.accepted:

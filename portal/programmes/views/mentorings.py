@@ -18,7 +18,7 @@ from portal.web.access import allows, current_actor, request_time, sees
 
 
 @bp.route("/match/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.guides, on=find_participation, form=MatchForm)
+@allows(policy.guides_company, on=find_participation, form=MatchForm)
 def match(participation: Participation, form: MatchForm) -> ResponseReturnValue:
     """Propose three mentors for a company, and give it the one that is chosen."""
     if not form.accepted or form.chosen_id is None:

@@ -25,7 +25,7 @@ def conversation_context(
 ) -> dict[str, Any]:
     """Return what a page shows of the messages about an application, with empty boxes to write."""
     conversation = queries.conversation(application, mark, actor=current_actor(), size=size)
-    as_staff = policy.assesses(current_actor(), application)
+    as_staff = policy.assesses_application(current_actor(), application)
     owed = ("staff" if as_staff else "applicant") in conversation.waits_for
     return {
         "conversation": conversation,
@@ -41,12 +41,14 @@ def conversation_context(
 
 def redirect_to_conversation(application: Application) -> ResponseReturnValue:
     """Go back to the messages on the page of an application: staff to theirs."""
-    page = ".assess" if policy.assesses(current_actor(), application) else ".application"
+    page = (
+        ".assess" if policy.assesses_application(current_actor(), application) else ".application"
+    )
     return redirect(url_for(page, id=application.id, **filter_of_list(), _anchor="messages"))
 
 
 @bp.route("/applications/<uuid:id>/messages", methods=["GET", "POST"])
-@allows(policy.fills_in, on=application_with_call, form=MessageForm)
+@allows(policy.fills_in_application, on=application_with_call, form=MessageForm)
 def messages(application: Application, form: MessageForm) -> ResponseReturnValue:
     """Show all that was written about an application, and write to the other side."""
     actor = current_actor()
@@ -66,7 +68,7 @@ def messages(application: Application, form: MessageForm) -> ResponseReturnValue
 def confirm_message(application: Application) -> ResponseReturnValue:
     """Say that a message is sent, or warn staff at the top of their page that no letter goes."""
     text = _("Your message is on its way.")
-    if not policy.assesses(current_actor(), application):
+    if not policy.assesses_application(current_actor(), application):
         flash(text)
     elif not flash_read_by(queries.applicants_to_notify(application, now=request_time()), text):
         return redirect(url_for(".assess", id=application.id, **filter_of_list()))
@@ -74,7 +76,7 @@ def confirm_message(application: Application) -> ResponseReturnValue:
 
 
 @bp.route("/manage/applications/<uuid:id>/notes", methods=["GET", "POST"])
-@allows(policy.assesses, on=application_with_call, form=NoteForm)
+@allows(policy.assesses_application, on=application_with_call, form=NoteForm)
 def notes(application: Application, form: NoteForm) -> ResponseReturnValue:
     """Add an internal note to an application."""
     if form.accepted:
@@ -96,7 +98,7 @@ def conversation_page(application: Application, form: SeenForm) -> ResponseRetur
 
 
 @bp.post("/applications/<uuid:id>/messages/settle")
-@allows(policy.fills_in, on=application_with_call, form=SeenForm)
+@allows(policy.fills_in_application, on=application_with_call, form=SeenForm)
 def settle_messages(application: Application, form: SeenForm) -> ResponseReturnValue:
     """Say that what was written needs no answer."""
     seen = form.last_seen or queries.NONE

@@ -55,8 +55,10 @@ def milestone(milestone: Milestone) -> ResponseReturnValue:
         milestone=milestone,
         moves=moves,
         editable=present and not cohort_rules.not_editable(milestone),
-        works_towards=policy.works_towards(actor, milestone),
-        timeline=audit.timeline(milestone, mark, internal=policy.judges(actor, milestone)),
+        works_towards=policy.works_on_milestone(actor, milestone),
+        timeline=audit.timeline(
+            milestone, mark, internal=policy.judges_milestone(actor, milestone)
+        ),
     )
 
 
@@ -66,7 +68,7 @@ def redirect_to_milestone(milestone: Milestone) -> ResponseReturnValue:
 
 
 @bp.route("/milestones/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.works_towards, on=queries.milestone, form=EditMilestoneForm)
+@allows(policy.works_on_milestone, on=queries.milestone, form=EditMilestoneForm)
 def edit_milestone(milestone: Milestone, form: EditMilestoneForm) -> ResponseReturnValue:
     """Reword a milestone or move its day."""
     if not form.accepted:
@@ -94,7 +96,7 @@ MOVES = {
 
 
 @bp.post("/milestones/<uuid:id>/<any(start, judge_again, reopen):move>")
-@allows(policy.works_towards, on=queries.milestone_to_move)
+@allows(policy.works_on_milestone, on=queries.milestone_to_move)
 def move_milestone(moved: MilestoneMove) -> ResponseReturnValue:
     """Begin to work on a milestone, judge one again, or let a company go on with one."""
     MOVES[moved.move](moved.milestone, actor=current_actor(), now=request_time())
@@ -105,7 +107,7 @@ def move_milestone(moved: MilestoneMove) -> ResponseReturnValue:
 
 
 @bp.route("/milestones/<uuid:id>/hand-in", methods=["GET", "POST"])
-@allows(policy.works_towards, on=queries.milestone, form=HandInForm)
+@allows(policy.works_on_milestone, on=queries.milestone, form=HandInForm)
 def hand_in(milestone: Milestone, form: HandInForm) -> ResponseReturnValue:
     """Say that a milestone is reached, and what shows it."""
     if form.accepted:
@@ -125,7 +127,7 @@ def hand_in(milestone: Milestone, form: HandInForm) -> ResponseReturnValue:
 
 
 @bp.route("/milestones/<uuid:id>/judge", methods=["GET", "POST"])
-@allows(policy.judges, on=queries.milestone, form=JudgeForm)
+@allows(policy.judges_milestone, on=queries.milestone, form=JudgeForm)
 def judge_milestone(milestone: Milestone, form: JudgeForm) -> ResponseReturnValue:
     """Say whether a milestone counts as achieved."""
     if form.accepted:
@@ -143,7 +145,7 @@ def judge_milestone(milestone: Milestone, form: JudgeForm) -> ResponseReturnValu
 
 
 @bp.route("/milestones/<uuid:id>/drop", methods=["GET", "POST"])
-@allows(policy.judges, on=queries.milestone, form=DropForm)
+@allows(policy.judges_milestone, on=queries.milestone, form=DropForm)
 def drop_milestone(milestone: Milestone, form: DropForm) -> ResponseReturnValue:
     """Give a milestone up."""
     if form.accepted:

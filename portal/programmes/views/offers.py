@@ -41,12 +41,12 @@ def offer(offer: Offer) -> ResponseReturnValue:
         lines=support_lines(offer.agreement.support),
         closed=rules.not_acceptable(offer, now=now),
         moves={move.name for move in OFFER.open_to(offer, actor=actor)},
-        may_assess=policy.offers(actor, offer),
+        may_assess=policy.makes_offer(actor, offer),
     )
 
 
 @bp.route("/applications/<uuid:id>/offer/accept", methods=["GET", "POST"])
-@allows(policy.answers, on=queries.offer, form=AcceptForm)
+@allows(policy.answers_offer, on=queries.offer, form=AcceptForm)
 def accept_offer(offer: Offer, form: AcceptForm) -> ResponseReturnValue:
     """Take the offered place and sign its agreement."""
     if form.accepted:
@@ -64,7 +64,7 @@ def accept_offer(offer: Offer, form: AcceptForm) -> ResponseReturnValue:
 
 
 @bp.route("/applications/<uuid:id>/offer/decline", methods=["GET", "POST"])
-@allows(policy.answers, on=queries.offer, form=DeclineForm)
+@allows(policy.answers_offer, on=queries.offer, form=DeclineForm)
 def decline_offer(offer: Offer, form: DeclineForm) -> ResponseReturnValue:
     """Turn the offered place down."""
     if form.accepted:
@@ -78,7 +78,7 @@ def decline_offer(offer: Offer, form: DeclineForm) -> ResponseReturnValue:
 
 
 @bp.route("/manage/applications/<uuid:id>/offer/take-back", methods=["GET", "POST"])
-@allows(policy.offers, on=queries.offer, form=TakeBackForm)
+@allows(policy.makes_offer, on=queries.offer, form=TakeBackForm)
 def take_back_offer(offer: Offer, form: TakeBackForm) -> ResponseReturnValue:
     """Take back an offer that was made by mistake."""
     if form.accepted:
@@ -103,7 +103,7 @@ def is_closed(offer: Offer, move: str) -> bool:
 
 
 @bp.route("/manage/applications/<uuid:id>/promote", methods=["GET", "POST"])
-@allows(policy.assesses, on=application_with_call, form=PromoteForm)
+@allows(policy.assesses_application, on=application_with_call, form=PromoteForm)
 def promote(application: Application, form: PromoteForm) -> ResponseReturnValue:
     """Offer a free place to somebody on the waiting list."""
     if form.accepted:
@@ -133,7 +133,7 @@ def promotion_page(application: Application, form: PromoteForm) -> ResponseRetur
 
 
 @bp.route("/manage/applications/<uuid:id>/release", methods=["GET", "POST"])
-@allows(policy.assesses, on=application_with_call, form=ReleaseForm)
+@allows(policy.assesses_application, on=application_with_call, form=ReleaseForm)
 def release(application: Application, form: ReleaseForm) -> ResponseReturnValue:
     """Take an applicant off the waiting list for good."""
     if form.accepted:

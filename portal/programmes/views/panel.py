@@ -19,7 +19,7 @@ from portal.web.exports import download
 
 
 @bp.get("/manage/stages/<uuid:id>/panel")
-@allows(policy.runs, on=stage_queries.stage)
+@allows(policy.manages_programme, on=stage_queries.stage)
 def panel_agenda(stage: CallStage) -> ResponseReturnValue:
     """Show what a panel talks about, who is out for it, and what was decided."""
     items = queries.agenda(stage, actor=current_actor())
@@ -33,7 +33,11 @@ def panel_agenda(stage: CallStage) -> ResponseReturnValue:
 
 
 @bp.get("/manage/stages/<uuid:id>/scores.<any(csv, xlsx):kind>")
-@allows(policy.runs, on=lambda id, kind, *, actor: stage_queries.stage(id, actor=actor), fresh=True)
+@allows(
+    policy.manages_programme,
+    on=lambda id, kind, *, actor: stage_queries.stage(id, actor=actor),
+    fresh=True,
+)
 def export_scores(stage: CallStage) -> ResponseReturnValue:
     """Give all reviews of a stage with their scores as a file."""
     reviews = scores.reviews_for_file(stage, actor=current_actor())

@@ -46,14 +46,14 @@ WORDING = {
 
 
 @bp.get("/manage/cohorts/<uuid:id>/figures")
-@allows(policy.runs, on=programme_queries.cohort)
+@allows(policy.manages_programme, on=programme_queries.cohort)
 def cohort_figures(cohort: Cohort) -> ResponseReturnValue:
     """Show staff what the companies of a cohort add up to, and who has not answered."""
     return portfolio_page(cohort, export="programmes.export_cohort_figures")
 
 
 @bp.get("/manage/programmes/<uuid:id>/portfolio")
-@allows(policy.runs, on=programme_queries.programme)
+@allows(policy.manages_programme, on=programme_queries.programme)
 def programme_figures(programme: Programme) -> ResponseReturnValue:
     """Show staff what all companies of a programme add up to."""
     return portfolio_page(programme, export="programmes.export_programme_figures")
@@ -83,7 +83,7 @@ def portfolio_page(scope: Scope, *, export: str) -> ResponseReturnValue:
 
 
 @bp.post("/manage/cohorts/<uuid:id>/figures/accept")
-@allows(policy.runs, on=programme_queries.cohort)
+@allows(policy.manages_programme, on=programme_queries.cohort)
 def accept_all_figures(cohort: Cohort) -> ResponseReturnValue:
     """Accept everything that the companies of a cohort told."""
     actor, now = current_actor(), request_time()
@@ -93,14 +93,20 @@ def accept_all_figures(cohort: Cohort) -> ResponseReturnValue:
 
 
 @bp.get("/manage/cohorts/<uuid:id>/figures/<any(csv, xlsx):kind>")
-@allows(policy.runs, on=lambda id, kind, *, actor: programme_queries.cohort(id, actor=actor))
+@allows(
+    policy.manages_programme,
+    on=lambda id, kind, *, actor: programme_queries.cohort(id, actor=actor),
+)
 def export_cohort_figures(cohort: Cohort) -> ResponseReturnValue:
     """Give the figures of a cohort as a file."""
     return portfolio_file(cohort)
 
 
 @bp.get("/manage/programmes/<uuid:id>/portfolio/<any(csv, xlsx):kind>")
-@allows(policy.runs, on=lambda id, kind, *, actor: programme_queries.programme(id, actor=actor))
+@allows(
+    policy.manages_programme,
+    on=lambda id, kind, *, actor: programme_queries.programme(id, actor=actor),
+)
 def export_programme_figures(programme: Programme) -> ResponseReturnValue:
     """Give the figures of a programme as a file."""
     return portfolio_file(programme)

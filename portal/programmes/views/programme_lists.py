@@ -23,7 +23,7 @@ from portal.web.access import allows, current_actor, request_time
 
 
 @bp.route("/manage/programmes/<uuid:id>/milestones", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.programme, form=AddTemplateForm)
+@allows(policy.manages_programme, on=queries.programme, form=AddTemplateForm)
 def milestone_templates(programme: Programme, form: AddTemplateForm) -> ResponseReturnValue:
     """Show the milestones that a programme gives to whole cohorts, and add one."""
     if not form.accepted:
@@ -37,7 +37,7 @@ def milestone_templates(programme: Programme, form: AddTemplateForm) -> Response
 
 
 @bp.route("/manage/templates/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.runs, on=template_queries.template, form=EditTemplateForm)
+@allows(policy.manages_programme, on=template_queries.template, form=EditTemplateForm)
 def edit_milestone_template(
     template: MilestoneTemplate, form: EditTemplateForm
 ) -> ResponseReturnValue:
@@ -55,7 +55,7 @@ def edit_milestone_template(
 
 
 @bp.post("/manage/templates/<uuid:id>/remove")
-@allows(policy.runs, on=template_queries.template)
+@allows(policy.manages_programme, on=template_queries.template)
 def remove_milestone_template(template: MilestoneTemplate) -> ResponseReturnValue:
     """Take a milestone from those of a programme."""
     template_service.remove_template(template, actor=current_actor(), now=request_time())
@@ -64,7 +64,7 @@ def remove_milestone_template(template: MilestoneTemplate) -> ResponseReturnValu
 
 
 @bp.route("/manage/programmes/<uuid:id>/start", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.programme, form=AddRequirementForm)
+@allows(policy.manages_programme, on=queries.programme, form=AddRequirementForm)
 def start_requirements(programme: Programme, form: AddRequirementForm) -> ResponseReturnValue:
     """Show what companies of a programme owe before they begin, and add something."""
     if not form.accepted:
@@ -78,7 +78,7 @@ def start_requirements(programme: Programme, form: AddRequirementForm) -> Respon
 
 
 @bp.route("/manage/requirements/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.runs, on=start_queries.requirement, form=EditRequirementForm)
+@allows(policy.manages_programme, on=start_queries.requirement, form=EditRequirementForm)
 def edit_start_requirement(
     requirement: StartRequirement, form: EditRequirementForm
 ) -> ResponseReturnValue:
@@ -96,7 +96,7 @@ def edit_start_requirement(
 
 
 @bp.post("/manage/requirements/<uuid:id>/up")
-@allows(policy.runs, on=start_queries.requirement)
+@allows(policy.manages_programme, on=start_queries.requirement)
 def raise_start_requirement(requirement: StartRequirement) -> ResponseReturnValue:
     """Put something that companies owe one place earlier."""
     start_service.raise_requirement(requirement, actor=current_actor(), now=request_time())
@@ -104,7 +104,7 @@ def raise_start_requirement(requirement: StartRequirement) -> ResponseReturnValu
 
 
 @bp.post("/manage/requirements/<uuid:id>/remove")
-@allows(policy.runs, on=start_queries.requirement)
+@allows(policy.manages_programme, on=start_queries.requirement)
 def remove_start_requirement(requirement: StartRequirement) -> ResponseReturnValue:
     """Remove a start requirement."""
     start_service.remove_requirement(requirement, actor=current_actor(), now=request_time())

@@ -64,7 +64,7 @@ def make_programme(form: NewProgrammeForm) -> ResponseReturnValue:
 
 
 @bp.get("/manage/programmes/<uuid:id>")
-@allows(policy.runs, on=queries.programme)
+@allows(policy.manages_programme, on=queries.programme)
 def manage_programme(programme: Programme) -> ResponseReturnValue:
     """Show staff one programme: its cohorts, its calls, what happened to it."""
     actor = current_actor()
@@ -79,7 +79,7 @@ def manage_programme(programme: Programme) -> ResponseReturnValue:
 
 
 @bp.route("/manage/programmes/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.programme, form=EditProgrammeForm)
+@allows(policy.manages_programme, on=queries.programme, form=EditProgrammeForm)
 def edit_programme(programme: Programme, form: EditProgrammeForm) -> ResponseReturnValue:
     """Change what a programme says of itself."""
     if not form.accepted:
@@ -93,7 +93,7 @@ def edit_programme(programme: Programme, form: EditProgrammeForm) -> ResponseRet
 
 
 @bp.post("/manage/programmes/<uuid:id>/archive")
-@allows(policy.runs, on=queries.programme)
+@allows(policy.manages_programme, on=queries.programme)
 def archive_programme(programme: Programme) -> ResponseReturnValue:
     """Take a programme off the public pages."""
     service.archive_programme(programme, actor=current_actor(), now=request_time())
@@ -102,7 +102,7 @@ def archive_programme(programme: Programme) -> ResponseReturnValue:
 
 
 @bp.post("/manage/programmes/<uuid:id>/restore")
-@allows(policy.runs, on=queries.programme)
+@allows(policy.manages_programme, on=queries.programme)
 def restore_programme(programme: Programme) -> ResponseReturnValue:
     """Put an archived programme back."""
     service.restore_programme(programme, actor=current_actor(), now=request_time())
@@ -111,7 +111,7 @@ def restore_programme(programme: Programme) -> ResponseReturnValue:
 
 
 @bp.route("/manage/programmes/<uuid:id>/cohorts/new", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.programme, form=NewCohortForm)
+@allows(policy.manages_programme, on=queries.programme, form=NewCohortForm)
 def make_cohort(programme: Programme, form: CohortForm) -> ResponseReturnValue:
     """Plan a cohort."""
     if not form.accepted:
@@ -127,7 +127,7 @@ def make_cohort(programme: Programme, form: CohortForm) -> ResponseReturnValue:
 
 
 @bp.get("/manage/cohorts/<uuid:id>")
-@allows(policy.runs, on=queries.cohort)
+@allows(policy.manages_programme, on=queries.cohort)
 def manage_cohort(cohort: Cohort) -> ResponseReturnValue:
     """Show staff how a cohort is planned: places, agreement, calls."""
     actor, agreements = current_actor(), queries.agreements(cohort)
@@ -144,7 +144,7 @@ def manage_cohort(cohort: Cohort) -> ResponseReturnValue:
 
 
 @bp.route("/manage/cohorts/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.cohort, form=EditCohortForm)
+@allows(policy.manages_programme, on=queries.cohort, form=EditCohortForm)
 def edit_cohort(cohort: Cohort, form: EditCohortForm) -> ResponseReturnValue:
     """Change a cohort's dates, places or manager."""
     if not form.accepted:
@@ -160,7 +160,7 @@ def edit_cohort(cohort: Cohort, form: EditCohortForm) -> ResponseReturnValue:
 
 
 @bp.post("/manage/cohorts/<uuid:id>/<any(start, complete, cancel):move>")
-@allows(policy.runs, on=queries.cohort_to_move)
+@allows(policy.manages_programme, on=queries.cohort_to_move)
 def move_cohort(moved: queries.CohortMove) -> ResponseReturnValue:
     """Start, complete or cancel a cohort."""
     service.move_cohort(moved.cohort, moved.move, actor=current_actor(), now=request_time())
@@ -171,7 +171,7 @@ def move_cohort(moved: queries.CohortMove) -> ResponseReturnValue:
 
 
 @bp.route("/manage/cohorts/<uuid:id>/agreement", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.cohort, form=AgreementForm)
+@allows(policy.manages_programme, on=queries.cohort, form=AgreementForm)
 def write_agreement(cohort: Cohort, form: AgreementForm) -> ResponseReturnValue:
     """Write the next version of what companies sign."""
     if not form.accepted:

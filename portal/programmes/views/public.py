@@ -72,7 +72,7 @@ def check_of(call: Call, criteria: Sequence[Criterion]) -> dict[str, object]:
         "unread": [each for each, text in typed.items() if text and each not in values],
         "verdicts": verdicts,
         "outside": outside,
-        "fitting": [each for each in others if terms.fits(each.criteria, values)],
+        "fitting": [each for each in others if terms.may_be_eligible(each.criteria, values)],
     }
 
 
@@ -102,6 +102,6 @@ def call(call: Call) -> ResponseReturnValue:
         lines=support_lines(agreement.support) if agreement else (),
         own=own_application(call, actor=actor),
         closes_at=own_deadline(call, actor=actor),
-        may_apply=bool(actor and policy.applies(actor)),
-        may_run=bool(actor and policy.runs(actor, call)),
+        may_apply=bool(actor and policy.applies_to_calls(actor)),
+        may_run=bool(actor and policy.manages_programme(actor, call)),
     )

@@ -23,7 +23,7 @@ from portal.web.access import allows, current_actor, request_time
 
 
 @bp.route("/manage/calls/<uuid:id>/questions", methods=["GET", "POST"])
-@allows(policy.runs, on=call_queries.call, form=NewSectionForm)
+@allows(policy.manages_programme, on=call_queries.call, form=NewSectionForm)
 def questions(call: Call, form: NewSectionForm) -> ResponseReturnValue:
     """Show what a call asks, page by page, and add a page."""
     actor, now = current_actor(), request_time()
@@ -46,7 +46,7 @@ def questions(call: Call, form: NewSectionForm) -> ResponseReturnValue:
 
 
 @bp.route("/manage/sections/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.section, form=EditSectionForm)
+@allows(policy.manages_programme, on=queries.section, form=EditSectionForm)
 def edit_section(section: Section, form: EditSectionForm) -> ResponseReturnValue:
     """Rename a page of questions."""
     if not form.accepted:
@@ -60,7 +60,7 @@ def edit_section(section: Section, form: EditSectionForm) -> ResponseReturnValue
 
 
 @bp.post("/manage/sections/<uuid:id>/up")
-@allows(policy.runs, on=queries.section)
+@allows(policy.manages_programme, on=queries.section)
 def raise_section(section: Section) -> ResponseReturnValue:
     """Put a page one place earlier."""
     service.move_section(section, up=True, actor=current_actor(), now=request_time())
@@ -68,7 +68,7 @@ def raise_section(section: Section) -> ResponseReturnValue:
 
 
 @bp.post("/manage/sections/<uuid:id>/down")
-@allows(policy.runs, on=queries.section)
+@allows(policy.manages_programme, on=queries.section)
 def lower_section(section: Section) -> ResponseReturnValue:
     """Put a page one place later."""
     service.move_section(section, up=False, actor=current_actor(), now=request_time())
@@ -76,7 +76,7 @@ def lower_section(section: Section) -> ResponseReturnValue:
 
 
 @bp.post("/manage/sections/<uuid:id>/remove")
-@allows(policy.runs, on=queries.section)
+@allows(policy.manages_programme, on=queries.section)
 def remove_section(section: Section) -> ResponseReturnValue:
     """Remove an empty page."""
     call_id = section.form.call_id
@@ -86,7 +86,7 @@ def remove_section(section: Section) -> ResponseReturnValue:
 
 
 @bp.route("/manage/sections/<uuid:id>/questions/<kind>", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.new_question, form=NewQuestionForm)
+@allows(policy.manages_programme, on=queries.new_question, form=NewQuestionForm)
 def add_question(new: NewQuestion, form: NewQuestionForm) -> ResponseReturnValue:
     """Add a question."""
     if not form.accepted:
@@ -99,7 +99,7 @@ def add_question(new: NewQuestion, form: NewQuestionForm) -> ResponseReturnValue
 
 
 @bp.route("/manage/questions/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.question, form=EditQuestionForm)
+@allows(policy.manages_programme, on=queries.question, form=EditQuestionForm)
 def edit_question(question: Question, form: EditQuestionForm) -> ResponseReturnValue:
     """Reword a question."""
     if not form.accepted:
@@ -112,7 +112,7 @@ def edit_question(question: Question, form: EditQuestionForm) -> ResponseReturnV
 
 
 @bp.post("/manage/questions/<uuid:id>/up")
-@allows(policy.runs, on=queries.question)
+@allows(policy.manages_programme, on=queries.question)
 def raise_question(question: Question) -> ResponseReturnValue:
     """Put a question one place earlier."""
     call_id = question.section.form.call_id
@@ -121,7 +121,7 @@ def raise_question(question: Question) -> ResponseReturnValue:
 
 
 @bp.post("/manage/questions/<uuid:id>/down")
-@allows(policy.runs, on=queries.question)
+@allows(policy.manages_programme, on=queries.question)
 def lower_question(question: Question) -> ResponseReturnValue:
     """Put a question one place later."""
     call_id = question.section.form.call_id
@@ -130,7 +130,7 @@ def lower_question(question: Question) -> ResponseReturnValue:
 
 
 @bp.post("/manage/questions/<uuid:id>/remove")
-@allows(policy.runs, on=queries.question)
+@allows(policy.manages_programme, on=queries.question)
 def remove_question(question: Question) -> ResponseReturnValue:
     """Remove a question."""
     call_id = question.section.form.call_id
@@ -140,7 +140,7 @@ def remove_question(question: Question) -> ResponseReturnValue:
 
 
 @bp.post("/manage/calls/<uuid:id>/questions/draft")
-@allows(policy.runs, on=call_queries.call)
+@allows(policy.manages_programme, on=call_queries.call)
 def draft_form(call: Call) -> ResponseReturnValue:
     """Begin a new version of published questions."""
     service.draft_form(call, actor=current_actor(), now=request_time())
@@ -149,7 +149,7 @@ def draft_form(call: Call) -> ResponseReturnValue:
 
 
 @bp.post("/manage/calls/<uuid:id>/questions/publish")
-@allows(policy.runs, on=call_queries.call)
+@allows(policy.manages_programme, on=call_queries.call)
 def publish_form(call: Call) -> ResponseReturnValue:
     """Publish the new version of a call's questions."""
     service.publish_form(

@@ -15,12 +15,12 @@ from portal.web.access import allows, current_actor
 
 
 @bp.get("/manage/stages/<uuid:id>")
-@allows(policy.runs, on=stage_queries.stage)
+@allows(policy.manages_programme, on=stage_queries.stage)
 def stage(stage: CallStage) -> ResponseReturnValue:
     """Rank the applications of a stage, the best first; those without a score stand apart."""
     actor, typed = current_actor(), request.args.get("places", "")
     places = read_places(typed)
-    cut = queries.cut(stage, places=places, actor=actor) if places else None
+    cut = queries.cut_ranking(stage, places=places, actor=actor) if places else None
     selection = read_choice(request.args.get("show", ""), cut)
     page = listed_applications(stage, selection, cut)
     return render_template(

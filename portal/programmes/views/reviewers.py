@@ -9,8 +9,8 @@ from flask_babel import ngettext
 
 from portal.core.wording import list_names
 from portal.models import CallStage, ConflictOfInterest, Reviewer
+from portal.platform.invitees import InvitedPerson
 from portal.platform.language import translate_sentence
-from portal.platform.newcomers import InvitedPerson
 from portal.programmes import policy
 from portal.programmes.forms.reviewers import AskReviewersForm
 from portal.programmes.queries import assignment as assignment_queries
@@ -26,7 +26,7 @@ from portal.web.flashes import flash_people_told
 
 
 @bp.route("/manage/stages/<uuid:id>/reviewers", methods=["GET", "POST"])
-@allows(policy.runs, on=stage_queries.stage, form=AskReviewersForm)
+@allows(policy.manages_programme, on=stage_queries.stage, form=AskReviewersForm)
 def reviewers(stage: CallStage, form: AskReviewersForm) -> ResponseReturnValue:
     """Show who reads in a stage and how far they are, and ask more people."""
     actor = current_actor()
@@ -67,7 +67,7 @@ def invite_reviewers(stage: CallStage, invited: Mapping[str, Sequence[InvitedPer
 
 
 @bp.post("/manage/stages/<uuid:id>/remind")
-@allows(policy.runs, on=stage_queries.stage)
+@allows(policy.manages_programme, on=stage_queries.stage)
 def remind_reviewers(stage: CallStage) -> ResponseReturnValue:
     """Write to everybody who owes an answer or reviews."""
     number = service.remind_all(stage, actor=current_actor(), now=request_time())
@@ -80,7 +80,7 @@ def remind_reviewers(stage: CallStage) -> ResponseReturnValue:
 
 
 @bp.post("/manage/reviewers/<uuid:id>/release")
-@allows(policy.chooses, on=queries.reviewer)
+@allows(policy.chooses_reviewer, on=queries.reviewer)
 def release_reviewer(reviewer: Reviewer) -> ResponseReturnValue:
     """Ask somebody to read no more."""
     service.release(reviewer, actor=current_actor(), now=request_time())

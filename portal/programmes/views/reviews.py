@@ -41,7 +41,7 @@ def reviews() -> ResponseReturnValue:
 
 
 @bp.route("/reviews/invitations/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.reads, on=queries.reviewer, form=AcceptForm)
+@allows(policy.is_invited_reviewer, on=queries.reviewer, form=AcceptForm)
 def accept_reviewing(reviewer: Reviewer, form: AcceptForm) -> ResponseReturnValue:
     """Say how many applications one reads."""
     if not form.accepted:
@@ -57,7 +57,7 @@ def accept_reviewing(reviewer: Reviewer, form: AcceptForm) -> ResponseReturnValu
 
 
 @bp.post("/reviews/invitations/<uuid:id>/decline")
-@allows(policy.reads, on=queries.reviewer)
+@allows(policy.is_invited_reviewer, on=queries.reviewer)
 def decline_reviewing(reviewer: Reviewer) -> ResponseReturnValue:
     """Say no."""
     reviewers.decline(reviewer, actor=current_actor(), now=request_time())
@@ -66,7 +66,7 @@ def decline_reviewing(reviewer: Reviewer) -> ResponseReturnValue:
 
 
 @bp.post("/reviews/invitations/<uuid:id>/more")
-@allows(policy.reads, on=queries.reviewer, form=KeyedButton)
+@allows(policy.is_invited_reviewer, on=queries.reviewer, form=KeyedButton)
 def one_more(reviewer: Reviewer, form: KeyedButton) -> ResponseReturnValue:
     """Give a reviewer one application more."""
     key, actor = form.key.data, current_actor()
@@ -75,7 +75,7 @@ def one_more(reviewer: Reviewer, form: KeyedButton) -> ResponseReturnValue:
 
 
 @bp.route("/reviews/<uuid:id>/ties", methods=["GET", "POST"])
-@allows(policy.reviews, on=queries.own_review, form=TieForm)
+@allows(policy.writes_review, on=queries.own_review, form=TieForm)
 def ties(review: Review, form: TieForm) -> ResponseReturnValue:
     """Ask whether anything ties a reviewer to the applicant, before anything is read."""
     if review.stage.blind:  # they named their ties before, and must not learn here who applied
@@ -96,7 +96,7 @@ def ties(review: Review, form: TieForm) -> ResponseReturnValue:
 
 
 @bp.route("/reviews/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.reviews, on=queries.own_review, form=ReviewForm)
+@allows(policy.writes_review, on=queries.own_review, form=ReviewForm)
 def review(review: Review, form: ReviewForm) -> ResponseReturnValue:
     """Read an application and score it."""
     if rules.asks_for_ties(review, actor=current_actor()):

@@ -22,7 +22,7 @@ from portal.web.access import allows, current_actor, request_time
 
 
 @bp.route("/manage/calls/<uuid:id>/stages", methods=["GET", "POST"])
-@allows(policy.runs, on=call_queries.call, form=NewStageForm)
+@allows(policy.manages_programme, on=call_queries.call, form=NewStageForm)
 def stages(call: Call, form: NewStageForm) -> ResponseReturnValue:
     """Show the stages in which a call is assessed, and plan one more."""
     if form.accepted:
@@ -42,7 +42,7 @@ def stages(call: Call, form: NewStageForm) -> ResponseReturnValue:
 
 
 @bp.route("/manage/stages/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.stage, form=EditStageForm)
+@allows(policy.manages_programme, on=queries.stage, form=EditStageForm)
 def edit_stage(stage: CallStage, form: EditStageForm) -> ResponseReturnValue:
     """Change what happens in a stage."""
     if not form.accepted:
@@ -55,7 +55,7 @@ def edit_stage(stage: CallStage, form: EditStageForm) -> ResponseReturnValue:
 
 
 @bp.post("/manage/stages/<uuid:id>/remove")
-@allows(policy.runs, on=queries.stage)
+@allows(policy.manages_programme, on=queries.stage)
 def remove_stage(stage: CallStage) -> ResponseReturnValue:
     """Drop a stage."""
     call_id = stage.call_id
@@ -65,7 +65,7 @@ def remove_stage(stage: CallStage) -> ResponseReturnValue:
 
 
 @bp.post("/manage/stages/<uuid:id>/up")
-@allows(policy.runs, on=queries.stage)
+@allows(policy.manages_programme, on=queries.stage)
 def raise_stage(stage: CallStage) -> ResponseReturnValue:
     """Put a stage one place earlier."""
     service.move_stage(stage, up=True, actor=current_actor(), now=request_time())
@@ -73,7 +73,7 @@ def raise_stage(stage: CallStage) -> ResponseReturnValue:
 
 
 @bp.post("/manage/stages/<uuid:id>/down")
-@allows(policy.runs, on=queries.stage)
+@allows(policy.manages_programme, on=queries.stage)
 def lower_stage(stage: CallStage) -> ResponseReturnValue:
     """Put a stage one place later."""
     service.move_stage(stage, up=False, actor=current_actor(), now=request_time())
@@ -81,7 +81,7 @@ def lower_stage(stage: CallStage) -> ResponseReturnValue:
 
 
 @bp.route("/manage/stages/<uuid:id>/criteria", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.stage, form=NewRubricForm)
+@allows(policy.manages_programme, on=queries.stage, form=NewRubricForm)
 def rubric(stage: CallStage, form: NewRubricForm) -> ResponseReturnValue:
     """Show what is scored in a stage, and add to it."""
     if not form.accepted:
@@ -96,7 +96,7 @@ def rubric(stage: CallStage, form: NewRubricForm) -> ResponseReturnValue:
 
 
 @bp.route("/manage/scored/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.criterion, form=EditRubricForm)
+@allows(policy.manages_programme, on=queries.criterion, form=EditRubricForm)
 def edit_scored(criterion: RubricCriterion, form: EditRubricForm) -> ResponseReturnValue:
     """Reword what is scored."""
     if not form.accepted:
@@ -110,7 +110,7 @@ def edit_scored(criterion: RubricCriterion, form: EditRubricForm) -> ResponseRet
 
 
 @bp.post("/manage/scored/<uuid:id>/remove")
-@allows(policy.runs, on=queries.criterion)
+@allows(policy.manages_programme, on=queries.criterion)
 def remove_scored(criterion: RubricCriterion) -> ResponseReturnValue:
     """Remove a scoring criterion."""
     stage_id = criterion.stage_id
@@ -120,7 +120,7 @@ def remove_scored(criterion: RubricCriterion) -> ResponseReturnValue:
 
 
 @bp.post("/manage/scored/<uuid:id>/up")
-@allows(policy.runs, on=queries.criterion)
+@allows(policy.manages_programme, on=queries.criterion)
 def raise_scored(criterion: RubricCriterion) -> ResponseReturnValue:
     """Put what is scored one place earlier."""
     criteria.move_criterion(criterion, up=True, actor=current_actor(), now=request_time())
@@ -128,7 +128,7 @@ def raise_scored(criterion: RubricCriterion) -> ResponseReturnValue:
 
 
 @bp.post("/manage/scored/<uuid:id>/down")
-@allows(policy.runs, on=queries.criterion)
+@allows(policy.manages_programme, on=queries.criterion)
 def lower_scored(criterion: RubricCriterion) -> ResponseReturnValue:
     """Put what is scored one place later."""
     criteria.move_criterion(criterion, up=False, actor=current_actor(), now=request_time())

@@ -29,7 +29,7 @@ from portal.web.flashes import flash_written_to
 
 
 @bp.route("/manage/cohorts/<uuid:id>/package", methods=["GET", "POST"])
-@allows(policy.runs, on=programme_queries.cohort, form=PackageForm)
+@allows(policy.manages_programme, on=programme_queries.cohort, form=PackageForm)
 def write_package(cohort: Cohort, form: PackageForm) -> ResponseReturnValue:
     """Say what a place in a cohort brings, and what it is worth."""
     if not form.accepted:
@@ -57,7 +57,7 @@ def sign_agreement(participation: Participation, form: SignForm) -> ResponseRetu
         participation=participation,
         unfit=service.why_not_signed(participation, now=request_time()),
         lines=support_lines(participation.agreement.support) if participation.agreement else [],
-        signs=policy.signs(current_actor(), participation) and is_open,
+        signs=policy.signs_agreement(current_actor(), participation) and is_open,
     )
 
 

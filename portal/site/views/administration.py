@@ -48,13 +48,13 @@ def failed_jobs() -> ResponseReturnValue:
         letters=[job for job in shown.rows if job.name == mail.SEND],
         alerts=alerts(actor=current_actor(), now=request_time()),
         outage=mail_outages.find_outage(),
-        impersonal=rules.impersonal,
+        impersonal=rules.redacted_arguments,
         without_addresses=without_addresses,
     )
 
 
 @bp.post("/admin/jobs/<uuid:id>/retry")
-@allows(policy.mender, on=queries.failed_job)
+@allows(policy.retries_job, on=queries.failed_job)
 def retry(job: Job) -> ResponseReturnValue:
     """Have failed work tried again."""
     service.retry(job, actor=current_actor(), now=request_time())
@@ -72,7 +72,7 @@ def retry_all(cluster: Cluster) -> ResponseReturnValue:
 
 
 @bp.post("/admin/jobs/<uuid:id>/discard")
-@allows(policy.mender, on=queries.failed_letter)
+@allows(policy.retries_job, on=queries.failed_letter)
 def discard_letter(job: Job) -> ResponseReturnValue:
     """Discard an e-mail that could not be sent."""
     service.discard_letter(job, actor=current_actor(), now=request_time())

@@ -31,7 +31,7 @@ def pages() -> ResponseReturnValue:
 
 
 @bp.route(f"/admin/pages/<any({EVERY}):key>", methods=["GET", "POST"])
-@allows(policy.author, on=queries.page, form=PageForm)
+@allows(policy.edits_page, on=queries.page, form=PageForm)
 def edit_page(subject: Page, form: PageForm) -> ResponseReturnValue:
     """Edit a page in both languages, with a look at it before it is published."""
     if not form.accepted:
@@ -44,7 +44,7 @@ def edit_page(subject: Page, form: PageForm) -> ResponseReturnValue:
 
 
 @bp.get(f"/admin/pages/<any({EVERY}):key>/revisions")
-@allows(policy.author, on=queries.page)
+@allows(policy.edits_page, on=queries.page)
 def revisions(subject: Page) -> ResponseReturnValue:
     """List what a page has said before."""
     shown = queries.revisions(subject.key, request.args.get("mark"))

@@ -65,7 +65,7 @@ class PercentField(WholeField):
         super().process_formdata([typed.strip().removesuffix("%") for typed in valuelist])
 
 
-class Trimmed(StringField):  # type: ignore[misc]  # WTForms has no type hints
+class TrimmedField(StringField):  # type: ignore[misc]  # WTForms has no type hints
     """One line of text without spaces around it."""
 
     data: str | None
@@ -96,7 +96,7 @@ class NewKey(FormKey):
     """The key of what a form makes. A button that is pressed twice then makes it once."""
 
 
-class OneTimeCode(Trimmed):
+class OneTimeCode(TrimmedField):
     """A code that is shown once, and kept nowhere."""
 
 
@@ -140,7 +140,7 @@ class MaxLength(Length):  # type: ignore[misc]  # WTForms has no type hints
             raise ValidationError(message)
 
 
-class Between(NumberRange):  # type: ignore[misc]  # WTForms has no type hints
+class InRange(NumberRange):  # type: ignore[misc]  # WTForms has no type hints
     """Limit a number at both ends."""
 
     def __init__(self, least: int, most: int) -> None:

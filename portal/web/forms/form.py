@@ -243,7 +243,7 @@ def earlier_version() -> int | None:
     return int(number) if number.isdecimal() and len(number) < 7 else None
 
 
-class Edited:
+class VersionedForm:
     """A form about something that two people may edit at once."""
 
     edited_version = EditedVersion()

@@ -8,14 +8,14 @@ from portal.models import Organisation
 from portal.platform.auth.who import current_actor
 from portal.platform.language import translate_sentence
 from portal.platform.organisations import find_organisation, similar_names, why_ambiguous
-from portal.web.forms.fields import Label, Trimmed
+from portal.web.forms.fields import Label, TrimmedField
 from portal.web.forms.form import Form
 
 #: No name that is looked up needs more of it in a sentence.
 SHOWN = 80
 
 
-class OrganisationField(Trimmed):
+class OrganisationField(TrimmedField):
     """An organisation, by its number or its name as it is listed; `found` is which it is."""
 
     found: Organisation | None = None

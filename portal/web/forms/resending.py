@@ -7,7 +7,7 @@ from flask import request
 
 from portal.core.errors import SentBefore
 from portal.platform.auth.who import find_actor, request_time
-from portal.platform.repeats import was_sent_otherwise
+from portal.platform.double_submits import was_sent_otherwise
 from portal.web.forms.fields import NewKey
 from portal.web.forms.form import Form
 from portal.web.forms.uploads import uploads

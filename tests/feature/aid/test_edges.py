@@ -76,7 +76,7 @@ def test_grants_and_offers_count_on_their_own_legal_basis_only(app, session, mak
     session.add(offer(company, scheme, 20_000_00))
     session.commit()
     with app.app_context(), transaction(writing=False):
-        rooms = queries.rooms(company.id, [scheme, other], on=TODAY)
+        rooms = queries.ceiling_rooms(company.id, [scheme, other], on=TODAY)
         assert [room.left_on(TODAY) for room in rooms] == [230_000_00, 300_000_00]
 
 

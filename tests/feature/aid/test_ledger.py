@@ -121,7 +121,7 @@ def test_the_room_of_a_day_that_is_past_minds_later_grants(
     make.AidEntry(organisation=company, scheme=scheme, cents=euro * 100, granted_on=existing)
     session.commit()
     with app.app_context(), transaction(writing=False):
-        [room] = queries.rooms(company.id, [scheme], on=dated)
+        [room] = queries.ceiling_rooms(company.id, [scheme], on=dated)
         assert (room.used_on(dated), room.left_on(dated)) == (0, left * 100)
 
 
@@ -176,7 +176,7 @@ def test_the_end_of_a_control_is_a_day_from_which_more_fits(
     )  # fmt: skip
     session.commit()
     with app.app_context(), transaction(writing=False):
-        [room] = queries.rooms(company.id, [scheme], on=NOW.date())
+        [room] = queries.ceiling_rooms(company.id, [scheme], on=NOW.date())
         assert room.first_day(1, NOW.date()) == date(2026, 9, 1)
 
 
@@ -210,14 +210,14 @@ def test_companies_under_one_control_share_the_room(app, session, make, company,
     session.commit()
     with app.app_context():
         with transaction(writing=False):
-            [before] = queries.rooms(company.id, [scheme], on=NOW.date())
+            [before] = queries.ceiling_rooms(company.id, [scheme], on=NOW.date())
             assert before.left_on(NOW.date()) == 220_000_00
         with transaction():
             stored_link = db.session.get_one(type(link), link.id)
             undertakings.judge_link(stored_link, controls=True, actor=actor(staff), now=NOW)
         with transaction(writing=False):
             for each, alone in ((parent, 100_000_00), (company, 220_000_00)):
-                [room] = queries.rooms(each.id, [scheme], on=NOW.date())
+                [room] = queries.ceiling_rooms(each.id, [scheme], on=NOW.date())
                 assert room.left_on(date(2026, 4, 30)) == alone
                 assert room.left_on(date(2026, 5, 1)) == 20_000_00
     session.rollback()
@@ -244,7 +244,7 @@ def test_what_is_taken_back_frees_the_room_of_its_own_day(
             stored_entry = db.session.get_one(AidEntry, entry.id)
             ledger.take_back(stored_entry, 1, reason="Again", actor=actor(staff), now=NOW)
         with transaction(writing=False):
-            [room] = queries.rooms(company.id, [scheme], on=date(2028, 6, 1))
+            [room] = queries.ceiling_rooms(company.id, [scheme], on=date(2028, 6, 1))
             assert room.left_on(date(2028, 6, 1)) == 300_000_00
 
 

@@ -80,7 +80,7 @@ class Office:
         day = self.now.date()
         getattr(self, step.deed)(step, day)
         for number, company in enumerate(self.companies):
-            [room] = queries.rooms(company.id, [self.scheme], on=day)
+            [room] = queries.ceiling_rooms(company.id, [self.scheme], on=day)
             assert room.left_on(day) == self.paper.room(number, day)
 
     def wanted(self, step, day):

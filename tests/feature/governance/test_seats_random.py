@@ -16,7 +16,7 @@ from portal.members.organisations.service import affiliations
 from portal.models import Affiliation, AffiliationRole, Body, BodySeat, Organisation, Person
 from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
-from portal.platform.newcomers import InvitedPerson
+from portal.platform.invitees import InvitedPerson
 
 START = datetime(2026, 3, 1, 12, tzinfo=UTC)
 who, where = st.integers(0, 2), st.integers(0, 1)

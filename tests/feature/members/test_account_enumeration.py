@@ -93,9 +93,11 @@ def test_a_known_address_takes_as_long(browser, people, dear, endpoint):
 def test_these_times_would_show_that_nobodys_password_is_not_looked_at(
     browser, people, dear, monkeypatch
 ):
-    look = passwords.fits
+    look = passwords.verify_password
     monkeypatch.setattr(
-        passwords, "fits", lambda kept, password: kept is not None and look(kept, password)
+        passwords,
+        "verify_password",
+        lambda kept, password: kept is not None and look(kept, password),
     )
     first = next(differences(browser, people, "members.sign_in"))
     assert not tells_nothing(*first), "more of them only make it clearer"

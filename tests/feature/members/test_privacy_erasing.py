@@ -344,7 +344,7 @@ def test_a_line_of_the_audit_about_two_who_are_erased_names_neither(app, session
     session.commit()
     with app.app_context(), transaction():
         ada, bo = (db.session.get_one(Person, id) for id in ids)
-        now, about = clock.now(), audit.About(note="Bo Blocked asked for it.")
+        now, about = clock.now(), audit.AuditContext(note="Bo Blocked asked for it.")
         audit.record(MemberAction.BLOCKED, bo, actor=actor_of(ada, now=now), now=now, about=about)
         for person in [ada, bo][::order]:
             erasure.wipe(person, actor=PORTAL, now=now)

@@ -160,7 +160,7 @@ def test_the_audit_keeps_the_names_of_others_and_the_reasons_about_them(app, ses
     session.commit()
     with app.app_context(), transaction():
         ada, bo, cato = (db.session.get_one(Person, each.id) for each in people)
-        now, about = clock.now(), audit.About(note="Sent spam.")
+        now, about = clock.now(), audit.AuditContext(note="Sent spam.")
         for who, whom in ((ada, bo), (bo, cato)):
             actor = actor_of(who, now=now)
             audit.record(MemberAction.BLOCKED, whom, actor=actor, now=now, about=about)

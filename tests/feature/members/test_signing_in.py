@@ -135,7 +135,7 @@ def test_an_outdated_hash_is_made_anew(app, browser, session, make, monkeypatch)
     enter(browser, person)
     assert person.password_hash != old
     with app.app_context():
-        assert passwords.fits(person.password_hash, PASSWORD)
+        assert passwords.verify_password(person.password_hash, PASSWORD)
 
 
 def test_many_tries_lock_others_out_but_not_the_owner(app, session, browser, holder):

@@ -4,7 +4,7 @@ from flask import request
 from wtforms import EmailField, PasswordField, SelectField
 
 from portal.core.addresses import email_address
-from portal.web.forms.fields import Prose, Trimmed, WholeField
+from portal.web.forms.fields import Prose, TrimmedField, WholeField
 from portal.web.forms.form import Form
 
 PASTED = {
@@ -19,7 +19,7 @@ PASTED = {
 
 class PastedForm(Form):
     text = Prose()
-    name = Trimmed()
+    name = TrimmedField()
     email = EmailField(filters=[email_address])
     number = WholeField()
     choice = SelectField(choices=["nordic"])

@@ -49,7 +49,7 @@ def logo(app, session, store) -> str:
         upload = files.store_bytes(files.picture(PNG, "logo.png"))
         with transaction():
             cluster = db.session.scalars(select(Cluster)).one()
-            kept = files.keep(upload, owner_type="cluster", owner_id=cluster.id, actor=None)
+            kept = files.store_upload(upload, owner_type="cluster", owner_id=cluster.id, actor=None)
             return f"/files/{kept.id}"
 
 
@@ -130,7 +130,7 @@ def test_administrators_are_told_on_their_desk_what_to_do(store, logo, browser, 
 
 
 def test_an_outage_stands_above_what_is_overdue(store, logo, browser, make, monkeypatch):
-    overdue = panels.Line(
+    overdue = panels.DeskItem(
         title=Sentence("Renew"), why=Sentence("Late"), endpoint="site.desk", due=days(-30)
     )
     monkeypatch.setattr(panels, "DESK", [lambda **_: [overdue], *panels.DESK])

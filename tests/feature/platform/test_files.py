@@ -244,7 +244,7 @@ def store_upload(app, session, monkeypatch):
         allowed.update((owner, reader) for reader in readers)
         session.commit()
         with app.app_context(), transaction():
-            return files.keep(upload, owner_type="test", owner_id=owner, actor=None).id
+            return files.store_upload(upload, owner_type="test", owner_id=owner, actor=None).id
 
     return keep
 
@@ -306,7 +306,7 @@ def test_a_file_of_a_kind_of_row_that_nobody_answers_for_is_not_there(app, sessi
     session.commit()
     with app.app_context(), transaction():
         upload = files.check_upload(PDF, "plan.pdf")
-        id = files.keep(upload, owner_type="unheard", owner_id=uuid4(), actor=None).id
+        id = files.store_upload(upload, owner_type="unheard", owner_id=uuid4(), actor=None).id
     browser.get("files.show", id=id, expect=404)
 
 
@@ -315,7 +315,7 @@ def test_a_deed_that_is_rolled_back_leaves_no_name_without_bytes(app, session):
     with app.app_context():
         with pytest.raises(ValueError, match="undone"), transaction():
             upload = files.check_upload(PDF, "plan.pdf")
-            files.keep(upload, owner_type="test", owner_id=uuid4(), actor=None)
+            files.store_upload(upload, owner_type="test", owner_id=uuid4(), actor=None)
             raise ValueError("undone")
         assert db.session.scalars(select(StoredFile)).all() == []
         db.session.rollback()

@@ -61,10 +61,10 @@ def picture():
 def test_what_is_kept_in_a_bucket_comes_back_and_goes_with_its_row(app, bucket):
     with app.app_context():
         with transaction():
-            plan = files.keep(
+            plan = files.store_upload(
                 files.check_upload(PDF, "plan.pdf"), owner_type="test", owner_id=uuid4(), actor=None
             )
-            wide = files.keep(picture(), owner_type="test", owner_id=uuid4(), actor=None)
+            wide = files.store_upload(picture(), owner_type="test", owner_id=uuid4(), actor=None)
             ids = plan.id, wide.id
         assert len(bucket()) == 3  # the picture has a small rendition
         assert all(name.startswith("portal/test/") for name in bucket())

@@ -12,7 +12,7 @@ from portal.extensions import db
 from portal.models import Organisation, Person
 from portal.platform.database import engine_options, is_writing, separate_transaction, transaction
 from portal.web.access import allows, everyone, signed_in
-from portal.web.forms.fields import Trimmed
+from portal.web.forms.fields import TrimmedField
 from portal.web.forms.form import Form
 
 pytestmark = pytest.mark.both_databases
@@ -108,7 +108,7 @@ class Question(Form):
     class Meta:
         csrf = False
 
-    word = Trimmed()
+    word = TrimmedField()
     read_while_writing: bool | None = None
 
     def validate_word(self, field):

@@ -8,7 +8,7 @@ from sqlalchemy import select
 from portal.core.wording import Sentence
 from portal.models import PageRevision
 from portal.web import panels
-from portal.web.panels import Line
+from portal.web.panels import DeskItem
 from tests.support.statements import recorded_statements
 
 NINE_IN_THE_MORNING = datetime(2026, 12, 1, 8, 0, tzinfo=UTC)  # 9 o'clock in Oslo
@@ -71,7 +71,7 @@ def lines(monkeypatch):
 
 
 def line(title, **more):
-    return Line(
+    return DeskItem(
         title=Sentence(title), why=Sentence("Because %(why)s.", {"why": "it is so"}),
         endpoint="site.page", values={"key": "about"}, **more,
     )  # fmt: skip

@@ -92,7 +92,7 @@ def test_the_code_opens_the_portal_and_makes_the_first_administrator(visitor, co
         person = db.session.scalars(select(Person)).one()
         assert (person.email, person.language) == ("ada@fjord.example", "nb")
         assert person.verified_at
-        assert passwords.fits(person.password_hash, PASSWORD)
+        assert passwords.verify_password(person.password_hash, PASSWORD)
         grant = db.session.scalars(select(StaffGrant)).one()
         assert (grant.person_id, grant.role) == (person.id, StaffRole.ADMINISTRATOR)
         events = db.session.scalars(select(AuditEvent)).all()

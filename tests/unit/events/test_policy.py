@@ -14,15 +14,15 @@ BELONGING = {"member", "delegate"} | BINDING
 
 #: For each question: who is answered yes.
 ALLOWED = {
-    "runs": STAFF,
+    "manages_event": STAFF,
     "manages_quota": STAFF,
     "manages_ticket": STAFF,
-    "looks_after": STAFF,
-    "registers": BELONGING | {"other company"},
+    "manages_delegate": STAFF,
+    "registers_at_event": BELONGING | {"other company"},
     "is_the_portal": {"portal"},
     "portal_or_staff": STAFF | {"portal"},
-    "binds": BINDING,
-    "speaks_for": BINDING | {"delegate"},
+    "binds_delegate": BINDING,
+    "speaks_for_delegate": BINDING | {"delegate"},
 }
 
 
@@ -33,7 +33,7 @@ def test_those_may_and_nobody_else(question):
 
 
 def test_who_registers_from_an_organisation_and_who_registers_colleagues():
-    belonging = {name for name, actor in PEOPLE.items() if policy.registers_from(actor, OURS)}
+    belonging = {name for name, actor in PEOPLE.items() if policy.registers_own_people(actor, OURS)}
     binding = {name for name, actor in PEOPLE.items() if policy.registers_colleagues(actor, OURS)}
     assert belonging == BELONGING
     assert binding == BINDING
@@ -41,4 +41,6 @@ def test_who_registers_from_an_organisation_and_who_registers_colleagues():
 
 def test_a_delegate_without_an_account_is_nobody_in_particular():
     unknown = Thing(organisation_id=OURS, person_id=None)
-    assert {n for n, actor in PEOPLE.items() if policy.speaks_for(actor, unknown)} == BINDING
+    assert {
+        n for n, actor in PEOPLE.items() if policy.speaks_for_delegate(actor, unknown)
+    } == BINDING

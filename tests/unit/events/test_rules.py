@@ -58,16 +58,16 @@ def test_registration_is_open_in_its_window_alone():
 
 
 def test_places_go_on_by_themselves_while_it_is_open_and_not_paused():
-    assert rules.promotes(an_event(), now=NOW)
-    assert not rules.promotes(an_event(promotion_paused=True), now=NOW)
-    assert not rules.promotes(an_event(), now=NOW + 10 * DAY)
+    assert rules.promotes_automatically(an_event(), now=NOW)
+    assert not rules.promotes_automatically(an_event(promotion_paused=True), now=NOW)
+    assert not rules.promotes_automatically(an_event(), now=NOW + 10 * DAY)
 
 
 def test_staff_choose_until_when_free_places_are_offered():
     event = an_event(offers_end_at=NOW + 19 * DAY)
-    assert rules.promotes(event, now=NOW + 19 * DAY - TICK)
-    assert not rules.promotes(event, now=NOW + 19 * DAY)
-    assert not rules.promotes(event, now=NOW - TICK)
+    assert rules.promotes_automatically(event, now=NOW + 19 * DAY - TICK)
+    assert not rules.promotes_automatically(event, now=NOW + 19 * DAY)
+    assert not rules.promotes_automatically(event, now=NOW - TICK)
     assert rules.offers_by_hand(event, now=NOW + 19 * DAY)
     assert not rules.offers_by_hand(event, now=NOW + 24 * DAY)
 
@@ -79,10 +79,10 @@ def test_an_offer_lasts_its_hours_and_never_past_the_event():
 
 def test_of_an_offer_is_reminded_in_its_last_day_and_not_on_its_heels():
     until = NOW + 2 * DAY
-    assert not rules.reminds(NOW, until, now=until - DAY - TICK)
-    assert rules.reminds(NOW, until, now=until - DAY)
-    assert not rules.reminds(NOW, until, now=until)
-    assert not rules.reminds(until - DAY, until, now=until - TICK)
+    assert not rules.should_remind(NOW, until, now=until - DAY - TICK)
+    assert rules.should_remind(NOW, until, now=until - DAY)
+    assert not rules.should_remind(NOW, until, now=until)
+    assert not rules.should_remind(until - DAY, until, now=until - TICK)
 
 
 @pytest.mark.parametrize(

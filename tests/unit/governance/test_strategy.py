@@ -53,10 +53,10 @@ OFFICE = {"office", "portal admin"}
 AIM = StrategyAim(strategy=Strategy(state=StrategyState.ADOPTED))
 ACTION = StrategyAction(owner_id=UUID(int=5), body_id=BODY, aim=AIM)
 TABLE = {
-    "office": (None, OFFICE),
+    "membership_staff": (None, OFFICE),
     "writes_strategy": (ACTION, OFFICE),
-    "consults": (Consultation(), OFFICE),
-    "updates": (ACTION, OFFICE | {"owner", "chair"}),
+    "manages_consultation": (Consultation(), OFFICE),
+    "updates_action": (ACTION, OFFICE | {"owner", "chair"}),
     "removes_readings": (ACTION, OFFICE | {"owner", "chair"}),
     "has_voice": (ConsultationResponse(organisation_id=OURS), {"colleague"}),
 }
@@ -66,7 +66,7 @@ TABLE = {
 def test_who_may(name):
     thing, wanted = TABLE[name]
     may = getattr(policy, name)
-    asked = () if name == "office" else (thing,)
+    asked = () if name == "membership_staff" else (thing,)
     assert {who for who, actor in PEOPLE.items() if may(actor, *asked)} == wanted
 
 

@@ -48,16 +48,16 @@ ASKED = Thing(item=ITEM, organisation_id=OURS)
 TEAM = {"team", "team, own company", "portal admin"}
 COMPANY = {"member", "representative", "expert of the company", "team, own company"}
 TABLE = {
-    "runs": (CENTRE, TEAM),
-    "works_in": (CENTRE, TEAM | {"lead", "expert", "expert of the company"}),
-    "leads": (CENTRE, TEAM | {"lead"}),
+    "manages_initiative": (CENTRE, TEAM),
+    "works_in_initiative": (CENTRE, TEAM | {"lead", "expert", "expert of the company"}),
+    "leads_initiative": (CENTRE, TEAM | {"lead"}),
     "leads_part": (Thing(initiative=CENTRE), TEAM | {"lead"}),
     "manages_contract": (Thing(partner=Thing(initiative=CENTRE)), TEAM | {"lead"}),
     "manages_item": (ITEM, TEAM | {"lead"}),
-    "asks": (ITEM, COMPANY | {"other member", "lead"}),
-    "answers": (ASKED, {"team", "portal admin", "lead", "expert"}),
-    "speaks": (ASKED, COMPANY),
-    "binds": (ASKED, {"representative", "team, own company"}),
+    "requests_help": (ITEM, COMPANY | {"other member", "lead"}),
+    "answers_request": (ASKED, {"team", "portal admin", "lead", "expert"}),
+    "is_of_requester": (ASKED, COMPANY),
+    "binds_requester": (ASKED, {"representative", "team, own company"}),
 }
 
 
@@ -67,7 +67,7 @@ def test_every_policy_has_its_row():
         for name, function in inspect.getmembers(policy, inspect.isfunction)
         if function.__module__ == policy.__name__
     }
-    assert ours == TABLE.keys() | {"office"}
+    assert ours == TABLE.keys() | {"programme_staff"}
 
 
 @pytest.mark.parametrize("name", TABLE)
@@ -77,7 +77,7 @@ def test_who_may_do_what(name):
 
 
 def test_the_office_is_the_programme_team():
-    assert {kind for kind in PEOPLE if policy.office(PEOPLE[kind])} == TEAM
+    assert {kind for kind in PEOPLE if policy.programme_staff(PEOPLE[kind])} == TEAM
 
 
 def test_what_the_office_offers_is_its_own():
@@ -85,4 +85,4 @@ def test_what_the_office_offers_is_its_own():
 
 
 def test_who_has_not_confirmed_an_address_asks_for_nobody():
-    assert policy.asks(somebody(1, "administrator", verified=False), ITEM) is False
+    assert policy.requests_help(somebody(1, "administrator", verified=False), ITEM) is False

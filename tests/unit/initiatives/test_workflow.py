@@ -4,23 +4,23 @@ from portal.initiatives.workflow import HELP, INITIATIVE
 
 OPEN = ["asked", "questioned", "offered", "agreed"]
 INITIATIVE_MOVES = {
-    "publish": (["draft"], "running", "runs"),
-    "revise": (["running"], "draft", "runs"),
-    "end": (["running"], "ended", "runs"),
-    "resume": (["ended"], "running", "runs"),
+    "publish": (["draft"], "running", "manages_initiative"),
+    "revise": (["running"], "draft", "manages_initiative"),
+    "end": (["running"], "ended", "manages_initiative"),
+    "resume": (["ended"], "running", "manages_initiative"),
 }
 HELP_MOVES = {
-    "agree": (["asked"], "agreed", "answers"),
-    "offer": (["asked"], "offered", "answers"),
-    "question": (["asked"], "questioned", "answers"),
-    "decline": (["asked"], "declined", "answers"),
-    "reply": (["questioned"], "asked", "speaks"),
-    "drop_question": (["questioned"], "asked", "answers"),
-    "take": (["offered"], "agreed", "binds"),
-    "call_off": (OPEN[1:], "declined", "answers"),
-    "withdraw": (OPEN, "withdrawn", "speaks"),
-    "deliver": (["agreed"], "delivered", "answers"),
-    "still_deliver": (["delivered"], "agreed", "answers"),
+    "agree": (["asked"], "agreed", "answers_request"),
+    "offer": (["asked"], "offered", "answers_request"),
+    "question": (["asked"], "questioned", "answers_request"),
+    "decline": (["asked"], "declined", "answers_request"),
+    "reply": (["questioned"], "asked", "is_of_requester"),
+    "drop_question": (["questioned"], "asked", "answers_request"),
+    "take": (["offered"], "agreed", "binds_requester"),
+    "call_off": (OPEN[1:], "declined", "answers_request"),
+    "withdraw": (OPEN, "withdrawn", "is_of_requester"),
+    "deliver": (["agreed"], "delivered", "answers_request"),
+    "still_deliver": (["delivered"], "agreed", "answers_request"),
 }
 
 

@@ -10,7 +10,7 @@ from portal.core.errors import NotAllowed, Refused
 from portal.members.merges.workflow import MERGE
 from portal.members.organisations.workflow import PROPOSAL, SUCCESSION
 from portal.models import Actor, AffiliationRole, Field, Reach, StaffRole, Standing, Viewer
-from portal.models.members.visibility import may_see_detail, narrower
+from portal.models.members.visibility import may_see_detail, narrower_reach
 
 NOW = datetime(2026, 11, 23, 12, tzinfo=UTC)
 FIRM, OTHER, ME, COLLEAGUE = UUID(int=1), UUID(int=2), UUID(int=9), UUID(int=8)
@@ -133,5 +133,5 @@ def test_what_a_viewer_sees_by_what_was_chosen(viewer):
 
 
 def test_of_two_choices_the_narrower_counts():
-    assert narrower(Reach.PUBLIC, Reach.MEMBERS) is Reach.MEMBERS
-    assert narrower(Reach.STAFF, Reach.PUBLIC) is Reach.STAFF
+    assert narrower_reach(Reach.PUBLIC, Reach.MEMBERS) is Reach.MEMBERS
+    assert narrower_reach(Reach.STAFF, Reach.PUBLIC) is Reach.STAFF

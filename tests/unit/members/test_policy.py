@@ -96,10 +96,10 @@ TABLE = [
     (organisations_policy.verifies_domain, OF_IT, "n n n n n  y n n y"),
     (organisations_policy.checks_identity, ORGANISATION, "n n n n n  y n n y"),
     (organisations_policy.reads_notes, ORGANISATION, "n n n n n  y y y y"),
-    (privacy_policy.handles, OF_IT, "n n n n n  y n n y"),
-    (privacy_policy.handles, MINE, "n n n n n  n n n n"),
-    (privacy_policy.closes, PERSON, "n n n n n  y n n y"),
-    (privacy_policy.closes, MYSELF, "n n n n n  n n n n"),
+    (privacy_policy.handles_request, OF_IT, "n n n n n  y n n y"),
+    (privacy_policy.handles_request, MINE, "n n n n n  n n n n"),
+    (privacy_policy.closes_account, PERSON, "n n n n n  y n n y"),
+    (privacy_policy.closes_account, MYSELF, "n n n n n  n n n n"),
 ]
 
 

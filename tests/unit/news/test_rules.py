@@ -63,4 +63,4 @@ def test_only_what_is_for_everybody_is_public():
     ],
 )
 def test_what_an_article_lacks_is_said_in_order(words, pictured, lacks):
-    assert rules.lacks(words, pictured=pictured) == lacks
+    assert rules.publishing_obstacles(words, pictured=pictured) == lacks

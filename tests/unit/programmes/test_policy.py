@@ -29,59 +29,59 @@ IMPARTIAL = TEAM - {"team, own company"}
 COMPANY = {"member", "representative", "manager", "team, own company"}
 BINDING = COMPANY - {"member"}
 TABLE = {
-    "runs": (object(), TEAM),
-    "fills_in": (APPLICATION, COMPANY | TEAM),
-    "edits": (APPLICATION, COMPANY | TEAM),
+    "manages_programme": (object(), TEAM),
+    "fills_in_application": (APPLICATION, COMPANY | TEAM),
+    "edits_application": (APPLICATION, COMPANY | TEAM),
     "edits_part": (PART, COMPANY | TEAM),
-    "binds": (APPLICATION, BINDING),
-    "assesses": (APPLICATION, IMPARTIAL),
-    "calls_off": (APPLICATION, TEAM),
-    "prepares": (DECISION, IMPARTIAL),
-    "withdraws_from": (DECISION, BINDING | {"portal"}),
-    "approves": (DECISION, IMPARTIAL - {"preparer"}),
-    "answers": (OFFER, BINDING),
-    "offers": (OFFER, IMPARTIAL),
-    "reads": (REVIEWER, {"member"}),
-    "chooses": (REVIEWER, TEAM),
-    "reviews": (REVIEW, {"member"}),
+    "binds_applicant": (APPLICATION, BINDING),
+    "assesses_application": (APPLICATION, IMPARTIAL),
+    "cancels_application": (APPLICATION, TEAM),
+    "prepares_decision": (DECISION, IMPARTIAL),
+    "voids_decision": (DECISION, BINDING | {"portal"}),
+    "approves_decision": (DECISION, IMPARTIAL - {"preparer"}),
+    "answers_offer": (OFFER, BINDING),
+    "makes_offer": (OFFER, IMPARTIAL),
+    "is_invited_reviewer": (REVIEWER, {"member"}),
+    "chooses_reviewer": (REVIEWER, TEAM),
+    "writes_review": (REVIEW, {"member"}),
     "reviews_file": ((REVIEW, object(), object()), {"member"}),
-    "assigns": (REVIEW, IMPARTIAL),
+    "assigns_review": (REVIEW, IMPARTIAL),
     "gives_up": (REVIEW, IMPARTIAL | {"member"}),
     "leaves_unread": (REVIEW, TEAM | {"member"}),
-    "shares_out": (REVIEW, TEAM),
+    "shares_out_reviews": (REVIEW, TEAM),
     "judges_conflict": (CONFLICT, IMPARTIAL - {"preparer"}),
     "has_conflict": (CONFLICT, {"preparer"}),
     "runs_time": (object(), TEAM),
     "is_the_portal": (APPLICATION, {"portal"}),
-    "portal_or_assesses": (APPLICATION, IMPARTIAL | {"portal"}),
-    "guides": (PARTICIPATION, IMPARTIAL),
+    "portal_or_assessor": (APPLICATION, IMPARTIAL | {"portal"}),
+    "guides_company": (PARTICIPATION, IMPARTIAL),
     "takes_part": (PARTICIPATION, COMPANY | IMPARTIAL),
-    "signs": (PARTICIPATION, BINDING),
+    "signs_agreement": (PARTICIPATION, BINDING),
     "adjusts_aid": (MILESTONE, IMPARTIAL),
     "checks_start": (MILESTONE, IMPARTIAL),
-    "reports": (object(), TEAM),
-    "spends": (object(), TEAM),
-    "leaves": (PARTICIPATION, BINDING | IMPARTIAL),
+    "manages_report": (object(), TEAM),
+    "manages_budget": (object(), TEAM),
+    "leaves_cohort": (PARTICIPATION, BINDING | IMPARTIAL),
     "checks_figures": (PARTICIPATION, IMPARTIAL),
     "reports_figures": (PARTICIPATION, {"portal"}),
     "portal_or_checks_figures": (PARTICIPATION, IMPARTIAL | {"portal"}),
-    "works_towards": (MILESTONE, COMPANY | IMPARTIAL),
-    "judges": (MILESTONE, IMPARTIAL),
-    "portal_or_guides": (PARTICIPATION, IMPARTIAL | {"portal"}),
-    "portal_or_judges": (MILESTONE, IMPARTIAL | {"portal"}),
+    "works_on_milestone": (MILESTONE, COMPANY | IMPARTIAL),
+    "judges_milestone": (MILESTONE, IMPARTIAL),
+    "portal_or_guide": (PARTICIPATION, IMPARTIAL | {"portal"}),
+    "portal_or_judge": (MILESTONE, IMPARTIAL | {"portal"}),
     "is_mentor": (MENTOR, {"nobody's"}),
     "manages_hours": (MENTOR, TEAM | {"nobody's"}),
     "runs_mentor": (MENTOR, TEAM),
     "runs_mentoring": (MENTORING, IMPARTIAL),
     "plans_hours": (MENTORING, IMPARTIAL | {"nobody's"}),
-    "books": (SESSION, COMPANY | {"other member", "team, elsewhere"}),
-    "holds": (SESSION, {"nobody's"}),
-    "hosts": (SESSION, TEAM | {"nobody's"}),
-    "comes": (SESSION, COMPANY),
-    "meets": (SESSION, COMPANY | {"nobody's"}),
-    "arranges": (SESSION, COMPANY | TEAM | {"nobody's"}),
-    "portal_or_hosts": (SESSION, TEAM | {"nobody's", "portal"}),
-    "portal_or_arranges": (SESSION, COMPANY | TEAM | {"nobody's", "portal"}),
+    "books_session": (SESSION, COMPANY | {"other member", "team, elsewhere"}),
+    "is_session_mentor": (SESSION, {"nobody's"}),
+    "hosts_session": (SESSION, TEAM | {"nobody's"}),
+    "is_of_booking_company": (SESSION, COMPANY),
+    "attends_session": (SESSION, COMPANY | {"nobody's"}),
+    "arranges_session": (SESSION, COMPANY | TEAM | {"nobody's"}),
+    "portal_or_host": (SESSION, TEAM | {"nobody's", "portal"}),
+    "portal_or_arranger": (SESSION, COMPANY | TEAM | {"nobody's", "portal"}),
     "cancels_session": (SESSION, COMPANY | TEAM | {"nobody's", "portal"}),
     "takes_back_report": (SESSION, IMPARTIAL | {"nobody's"}),
     "resolves_dispute": (SESSION, IMPARTIAL),
@@ -90,7 +90,7 @@ TABLE = {
 #: Policies about the person alone.
 ALONE = {
     "runs_programmes": TEAM,
-    "applies": COMPANY | {"other member", "team, elsewhere"},
+    "applies_to_calls": COMPANY | {"other member", "team, elsewhere"},
 }
 
 
@@ -117,14 +117,14 @@ def test_who_may_do_what_at_all(name):
 
 
 def test_who_has_not_confirmed_an_address_applies_for_nobody():
-    assert policy.applies(somebody(1, "administrator", verified=False)) is False
+    assert policy.applies_to_calls(somebody(1, "administrator", verified=False)) is False
 
 
 def test_the_team_edits_drafts_and_never_what_was_sent():
-    who = {kind for kind, person in PEOPLE.items() if policy.edits(person, SENT)}
+    who = {kind for kind, person in PEOPLE.items() if policy.edits_application(person, SENT)}
     assert who == COMPANY
 
 
 def test_staff_who_prepared_nothing_may_approve_and_who_prepared_may_not():
-    assert policy.approves(PEOPLE["team"], DECISION) is True
-    assert policy.approves(PEOPLE["preparer"], DECISION) is False
+    assert policy.approves_decision(PEOPLE["team"], DECISION) is True
+    assert policy.approves_decision(PEOPLE["preparer"], DECISION) is False

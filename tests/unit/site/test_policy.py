@@ -26,6 +26,6 @@ def test_what_each_role_opens(role, rights):
     assert policy.administrator(actor) is administrator
     assert policy.editor(actor) is editor
     assert policy.staff(actor) is works_here
-    assert policy.author(actor, Page()) is editor
+    assert policy.edits_page(actor, Page()) is editor
     assert policy.edits_cluster(actor, None) is administrator
-    assert policy.mender(actor, None) is administrator
+    assert policy.retries_job(actor, None) is administrator

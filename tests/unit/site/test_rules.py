@@ -83,7 +83,7 @@ def test_what_another_site_sends_is_not_ours(headers):
 
 def test_failed_work_shows_keys_and_numbers_and_hides_the_rest():
     told = {"mail": "0190d6a5-0000-7000-8000-000000000001", "tries": 3, "name": "Kari Nordmann"}
-    assert rules.impersonal(told) == {
+    assert rules.redacted_arguments(told) == {
         "mail": "0190d6a5-0000-7000-8000-000000000001",
         "tries": "3",
         "name": "…",

@@ -16,7 +16,7 @@ from portal.excellence.assessments.queries import packs
 from portal.excellence.assessments.queries.packs import FrozenQuestion
 from portal.platform.auth.who import current_actor
 from portal.web.forms.fields import MaxLength, NewKey, Prose, WholeField
-from portal.web.forms.form import BlankForm, Edited, EditedVersion, Form
+from portal.web.forms.form import BlankForm, EditedVersion, Form, VersionedForm
 
 QUESTION = MaxLength(2000)
 
@@ -63,7 +63,7 @@ class AskForm(BlankForm):
     )
 
 
-class AnswerForm(Edited, Form):
+class AnswerForm(VersionedForm, Form):
     """What the office answers, beginning with what was answered before."""
 
     answer = Prose(_("Your answer"), [DataRequired(_("Write an answer.")), TEXT])

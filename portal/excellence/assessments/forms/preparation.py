@@ -18,8 +18,8 @@ from portal.excellence.indicators.service.readings import ValuesOfDay
 from portal.models import Assessment, AssessmentScore, AssessmentTask
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.choices import as_id, keep_choice
-from portal.web.forms.fields import DayField, MaxLength, NewKey, Prose, Trimmed, WholeField
-from portal.web.forms.form import BlankForm, Edited, EditedVersion, Form
+from portal.web.forms.fields import DayField, MaxLength, NewKey, Prose, TrimmedField, WholeField
+from portal.web.forms.form import BlankForm, EditedVersion, Form, VersionedForm
 from portal.web.forms.uploads import UploadField
 
 TEXT = MaxLength(5000)
@@ -64,7 +64,7 @@ class GiveUpForm(BlankForm):
     )
 
 
-class ScoreForm(Edited, Form):
+class ScoreForm(VersionedForm, Form):
     """The cluster's own score and note for one indicator."""
 
     own_points = WholeField(_("How many points would you give yourselves?"), [Optional()])
@@ -109,7 +109,7 @@ class DocumentForm(BlankForm):
     """A document that shows something."""
 
     key = NewKey()
-    title = Trimmed(_("What is it?"), [DataRequired(_("Write what it is.")), LINE],
+    title = TrimmedField(_("What is it?"), [DataRequired(_("Write what it is.")), LINE],
                     description=_("Such as “Statutes, adopted in 2024”."))  # fmt: skip
     file = UploadField(
         _("File"),
@@ -121,7 +121,9 @@ class DocumentForm(BlankForm):
 class TaskFields(Form):
     """What is to be done, by whom, and by when."""
 
-    title = Trimmed(_("What is to be done?"), [DataRequired(_("Write what is to be done.")), LINE])
+    title = TrimmedField(
+        _("What is to be done?"), [DataRequired(_("Write what is to be done.")), LINE]
+    )
     owner_id = SelectField(_("By whom?"), [InputRequired(_("Choose somebody."))], coerce=as_id)
     due_on = DayField(_("By when?"), [InputRequired(_("Choose a day."))])
 
@@ -147,7 +149,7 @@ class TaskForm(TaskFields):
         return cls(data={"owner_id": current_actor().id, "due_on": due_on})
 
 
-class ChangeTaskForm(Edited, TaskFields):
+class ChangeTaskForm(VersionedForm, TaskFields):
     """A task that there is already."""
 
     @classmethod
@@ -158,7 +160,7 @@ class ChangeTaskForm(Edited, TaskFields):
         return form
 
 
-class DoneForm(Edited, Form):
+class DoneForm(VersionedForm, Form):
     """What came of a task."""
 
     note = Prose(_("What came of it?"), [TEXT])

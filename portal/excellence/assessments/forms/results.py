@@ -20,8 +20,8 @@ from portal.excellence.indicators.rules import misses_minimum
 from portal.models import Assessment, AssessmentScore
 from portal.platform.language import localized_text
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed, WholeField
-from portal.web.forms.form import Edited, Form
+from portal.web.forms.fields import DayField, NewKey, Prose, TrimmedField, WholeField
+from portal.web.forms.form import Form, VersionedForm
 from portal.web.forms.uploads import UploadField
 
 
@@ -70,7 +70,7 @@ class ResultForm(Form):
         return {id: self[name].data for id, name in self.point_fields.items()}
 
 
-class EditResultForm(Edited, ResultForm):
+class EditResultForm(VersionedForm, ResultForm):
     """The same, for two who may enter it at once."""
 
 
@@ -90,7 +90,7 @@ def title(score: AssessmentScore) -> str:
 class RecommendationForm(TaskForm):
     """Something that the report recommends, and who sees to it."""
 
-    title = Trimmed(
+    title = TrimmedField(
         _("What does the report recommend?"), [DataRequired(_("Write what it recommends.")), LINE]
     )
 
@@ -98,7 +98,7 @@ class RecommendationForm(TaskForm):
 class CertificateFields(Form):
     """A certificate, and where it is shown."""
 
-    certificate_name = Trimmed(
+    certificate_name = TrimmedField(
         _("What is it called?"), [DataRequired(_("Write what it is called.")), LINE]
     )
     certificate_from = DayField(_("Valid from"), [InputRequired(_("Choose a day."))])
@@ -127,7 +127,7 @@ class CertificateFields(Form):
         )
 
 
-class CertificateForm(Edited, CertificateFields):
+class CertificateForm(VersionedForm, CertificateFields):
     """The certificate of an assessment that was passed."""
 
 

@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, exists, func, or_, select
 from sqlalchemy.orm import Mapped, contains_eager, defer, joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.excellence.assessments.rules import own_day
 from portal.excellence.indicators.queries.indicators import is_newest_of_indicators
 from portal.extensions import db
@@ -44,7 +44,7 @@ UNDER_WAY = (AssessmentState.PREPARING, AssessmentState.FROZEN)
 def assessment(id: UUID, *, actor: Actor) -> Assessment:
     """Return an assessment with its set. Raises Missing otherwise."""
     query = Assessment.visible_to(actor, now=request_time()).where(Assessment.id == id)
-    return present(db.session.scalar(query.options(joinedload(Assessment.indicator_set))))
+    return require_found(db.session.scalar(query.options(joinedload(Assessment.indicator_set))))
 
 
 def assessments(*, actor: Actor) -> Sequence[Assessment]:
@@ -112,7 +112,7 @@ def score(id: UUID, position: int, *, actor: Actor) -> AssessmentScore:
             joinedload(AssessmentScore.assessment).joinedload(Assessment.indicator_set),
         )
     )
-    return present(db.session.scalar(query))
+    return require_found(db.session.scalar(query))
 
 
 def reported_scores(assessment: Assessment) -> Sequence[AssessmentScore]:
@@ -181,7 +181,7 @@ def document(id: UUID, *, actor: Actor) -> AssessmentDocument:
     whole = query.options(
         joinedload(AssessmentDocument.assessment), joinedload(AssessmentDocument.indicator)
     )
-    return present(db.session.scalar(whole))
+    return require_found(db.session.scalar(whole))
 
 
 def size_of_documents(assessment: Assessment) -> int:
@@ -226,7 +226,7 @@ def task(id: UUID, *, actor: Actor) -> AssessmentTask:
         joinedload(AssessmentTask.indicator),
         joinedload(AssessmentTask.owner),
     )
-    return present(db.session.scalar(whole))
+    return require_found(db.session.scalar(whole))
 
 
 def experts(assessment: Assessment) -> Sequence[AssessmentExpert]:
@@ -267,7 +267,7 @@ def last_position(assessment: Assessment) -> int:
     return db.session.scalar(query) or 0
 
 
-def office(*, now: datetime) -> Sequence[Person]:
+def membership_staff(*, now: datetime) -> Sequence[Person]:
     """Return the staff who look after membership; without any, those who run the portal."""
     return people_who_work_on(StaffRole.MEMBERSHIP, now=now)
 

@@ -43,7 +43,7 @@ def waiting_for(actor: Actor, *, now: datetime) -> Sequence[ResultRow]:
     Where there is no room for all, the tasks and documents that are due last are left out.
     """
     parts = [own_tasks(actor, now=now), own_documents(actor, now=now)]
-    if policy.office(actor):
+    if policy.membership_staff(actor):
         parts += office_parts(now=now)
     lines = union_all(*parts).subquery()
     has_owner = lines.c.kind.in_(("task", "left", "runs_out", "to_find"))
@@ -56,7 +56,7 @@ def is_up_to(
 ) -> ColumnElement[bool]:
     """Return the condition for rows that the actor owns; for the office also of whoever left."""
     own: ColumnElement[bool] = owner_id == actor.id
-    if not policy.office(actor):
+    if not policy.membership_staff(actor):
         return own
     return own | owner_id.not_in(select_staff(now=now))
 

@@ -9,7 +9,7 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import contains_eager, joinedload
 
-from portal.core.errors import Missing, Refused, present
+from portal.core.errors import Missing, Refused, require_found
 from portal.core.wording import N_, Sentence
 from portal.excellence.assessments.audit_actions import AssessmentAction
 from portal.extensions import db
@@ -61,7 +61,7 @@ def pack(id: UUID, *, actor: Actor) -> AssessmentPack:
     pack = db.session.scalar(query.options(whole.joinedload(Assessment.indicator_set)))
     if pack is None and actor.expert:
         raise Refused(VISIT_OVER)
-    return present(pack)
+    return require_found(pack)
 
 
 def frozen_values(assessment: Assessment) -> Mapping[UUID, int | None]:
@@ -97,7 +97,7 @@ def part_of(assessment: Assessment, *, actor: Actor) -> AssessmentExpert:
         AssessmentExpert.person_id == actor.id,
         AssessmentExpert.ended_at.is_(None),
     )
-    return present(db.session.scalar(query))
+    return require_found(db.session.scalar(query))
 
 
 def own_scores(*about: UUID, actor: Actor, assessment: Assessment) -> Mapping[UUID, ExpertScore]:
@@ -157,7 +157,7 @@ def expert_question(id: UUID, *, actor: Actor) -> ExpertQuestion:
         joinedload(ExpertQuestion.expert).joinedload(AssessmentExpert.person),
         joinedload(ExpertQuestion.indicator),
     )
-    return present(db.session.scalar(whole))
+    return require_found(db.session.scalar(whole))
 
 
 def expert(id: UUID, *, actor: Actor) -> AssessmentExpert:
@@ -169,7 +169,7 @@ def expert(id: UUID, *, actor: Actor) -> AssessmentExpert:
     whole = query.options(
         joinedload(AssessmentExpert.person), joinedload(AssessmentExpert.assessment)
     )
-    return present(db.session.scalar(whole))
+    return require_found(db.session.scalar(whole))
 
 
 def stored_files(ids: Sequence[UUID]) -> Mapping[UUID, StoredFile]:

@@ -80,14 +80,14 @@ def results_by_year(today: date) -> dict[str, object]:
 def statement(spans: Sequence[Span], today: date) -> Any:
     """Select all lines, each with a column for each year."""
     days = [min(today, date(first.year, 12, 31)) for first, _next in spans]
-    began = [within(first_day_in_cohort(), span) for span in spans]
+    began = [in_year(first_day_in_cohort(), span) for span in spans]
     took_place = [
         and_(Event.state == EventState.PUBLISHED, is_in_span(Event.ends_at, span, until=today))
         for span in spans
     ]
     came = [and_(Delegate.state == DelegateState.CONFIRMED, each) for each in took_place]
     helped = [
-        and_(HelpRequest.state == HelpState.DELIVERED, within(HelpRequest.delivered_on, span))
+        and_(HelpRequest.state == HelpState.DELIVERED, in_year(HelpRequest.delivered_on, span))
         for span in spans
     ]
     # What both had at one fair, or in one cohort, stays with an organisation that is merged away.
@@ -155,7 +155,7 @@ def is_under_way(span: Span) -> ColumnElement[bool]:
     return and_(published, or_(ran_here, Initiative.id.in_(by_contract)))
 
 
-def within(column: SQLColumnExpression[date | None], span: Span) -> ColumnElement[bool]:
+def in_year(column: SQLColumnExpression[date | None], span: Span) -> ColumnElement[bool]:
     """Return the condition for a day in a year."""
     first, after = span
     return and_(column >= first, column < after)

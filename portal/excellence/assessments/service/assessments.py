@@ -23,7 +23,7 @@ from portal.models import (
     Reminder,
 )
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.locks import lock
 from portal.platform.versions import require_version
 
@@ -39,7 +39,7 @@ def begin(copies: Sequence[CopiedDocument] = (), *, actor: Actor, now: datetime)
 
     What was said and shown in one that was given up goes on in it, `copies` of its documents too.
     """
-    if not policy.office(actor):
+    if not policy.membership_staff(actor):
         raise NotAllowed
     if under_way := queries.under_way():
         return under_way
@@ -78,7 +78,7 @@ def give_up(assessment: Assessment, reason: str, *, actor: Actor, now: datetime)
     with db.session.no_autoflush:  # the row is whole again only with its reason
         step = ASSESSMENT.make("give_up", assessment, actor=actor, now=now)
         assessment.reason = reason
-    about = About(step=step, note=reason)
+    about = AuditContext(step=step, note=reason)
     audit.record(AssessmentAction.GIVEN_UP, assessment, actor=actor, now=now, about=about)
     experts = queries.experts(assessment)
     mail.queue(*(mails.assessment_abandoned(each) for each in experts if rules.gets_letters(each)))
@@ -94,7 +94,7 @@ def plan_visit(
     now: datetime,
 ) -> None:
     """Say when the experts come, also to them. They see the evidence until their last day ends."""
-    if not policy.prepares(actor, assessment):
+    if not policy.prepares_assessment(actor, assessment):
         raise NotAllowed
     lock(assessment)
     if reason := rules.not_under_way(assessment):

@@ -50,7 +50,7 @@ def enter_certificate(
     now: datetime,
 ) -> None:
     """Enter a certificate: what it is called, how long it holds, where the public sees it."""
-    if not policy.prepares(actor, assessment):
+    if not policy.prepares_assessment(actor, assessment):
         raise NotAllowed
     lock(assessment)
     if assessment.state is not AssessmentState.PASSED:
@@ -72,7 +72,7 @@ def enter_earlier_label(
     words: CertificateWords, upload: Upload | None, *, key: UUID, actor: Actor, now: datetime
 ) -> Assessment:
     """Enter the label that the cluster won before it had the portal, once for each key."""
-    if not policy.office(actor):
+    if not policy.membership_staff(actor):
         raise NotAllowed
     lock_by_name("earlier label")
     if existing := db.session.get(Assessment, key):
@@ -113,7 +113,7 @@ def save_certificate(
 def replace_file(assessment: Assessment, upload: Upload, *, actor: Actor) -> None:
     """Keep the file of a certificate, and discard the one before."""
     before, owner = assessment.certificate, Assessment.__tablename__
-    stored = files.keep(upload, owner_type=owner, owner_id=assessment.id, actor=actor)
+    stored = files.store_upload(upload, owner_type=owner, owner_id=assessment.id, actor=actor)
     assessment.certificate = stored
     db.session.flush()
     if before:

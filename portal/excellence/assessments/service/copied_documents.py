@@ -75,7 +75,7 @@ def save_copies(
     owner = AssessmentDocument.__tablename__
     for copy in copies:
         key = uuid7()
-        stored = files.keep(copy.upload, owner_type=owner, owner_id=key, actor=actor)
+        stored = files.store_upload(copy.upload, owner_type=owner, owner_id=key, actor=actor)
         document = AssessmentDocument(
             id=key, assessment=assessment, indicator_id=copy.indicator_id, title=copy.title,
             file=stored, created_at=now,

@@ -20,9 +20,9 @@ from portal.models import (
     ExpertQuestion,
     ExpertScore,
 )
-from portal.platform import audit, mail, newcomers
+from portal.platform import audit, invitees, mail
+from portal.platform.invitees import InvitedPerson
 from portal.platform.locks import lock
-from portal.platform.newcomers import InvitedPerson
 from portal.platform.versions import require_version
 
 ALREADY = Sentence(N_("This person was asked already."))
@@ -36,12 +36,12 @@ def invite(
     assessment: Assessment, invited: InvitedPerson, *, actor: Actor, now: datetime
 ) -> AssessmentExpert:
     """Give an expert an account that opens the evidence, and nothing else."""
-    if not policy.prepares(actor, assessment):
+    if not policy.prepares_assessment(actor, assessment):
         raise NotAllowed
     lock(assessment)
     if reason := rules.takes_no_experts(assessment, now=now):
         raise Refused(reason)
-    person = newcomers.find_or_make(invited, now=now)
+    person = invitees.find_or_make(invited, now=now)
     if queries.has_role(person, now=now):
         raise Mistake("email", HAS_ROLE)
     experts = queries.experts(assessment)
@@ -54,13 +54,13 @@ def invite(
     expert.ended_at = None
     db.session.add(expert)
     audit.record(AssessmentAction.EXPERT_INVITED, assessment, actor=actor, now=now)
-    mail.queue(mails.invitation(expert, newcomers.link_for(person, mails.EVIDENCE, now=now)))
+    mail.queue(mails.invitation(expert, invitees.link_for(person, mails.EVIDENCE, now=now)))
     return expert
 
 
 def end_part(expert: AssessmentExpert, *, actor: Actor, now: datetime) -> None:
     """End an expert's access to the assessment. Their scores and questions stay."""
-    if not policy.prepares(actor, expert):
+    if not policy.prepares_assessment(actor, expert):
         raise NotAllowed
     if expert.ended_at is None:
         was_told = expert.assessment.state is AssessmentState.GIVEN_UP
@@ -116,7 +116,10 @@ def ask(
     db.session.add(expert_question)
     audit.record(AssessmentAction.ASKED, assessment, actor=actor, now=now)
     mail.queue(
-        *(mails.question_letter(expert_question, person) for person in queries.office(now=now))
+        *(
+            mails.question_letter(expert_question, person)
+            for person in queries.membership_staff(now=now)
+        )
     )
     return expert_question
 
@@ -125,7 +128,7 @@ def answer(
     question: ExpertQuestion, text: str, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
     """Answer what an expert asked. A better answer takes the place of the first, and is sent."""
-    if not policy.prepares(actor, question):
+    if not policy.prepares_assessment(actor, question):
         raise NotAllowed
     assessment = question.expert.assessment
     if assessment.state is AssessmentState.GIVEN_UP:

@@ -25,11 +25,11 @@ from portal.excellence.indicators.service.readings import ValuesOfDay
 from portal.extensions import db
 from portal.models import Actor, Assessment, AssessmentPack, AssessmentScore
 from portal.platform import audit, files, jobs, language, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.database import transaction
 from portal.platform.files import Upload
+from portal.platform.invitees import link_for
 from portal.platform.locks import lock
-from portal.platform.newcomers import link_for
 
 MAKE = "assessments.make_archive"
 WORDS = ("group", "name", "measure", "evidence")
@@ -81,7 +81,7 @@ def reopen(assessment: Assessment, *, actor: Actor, now: datetime) -> None:
     for file in filter(None, (archive, *(each.file for each in copied))):
         files.discard(file)
     audit.record(
-        AssessmentAction.REOPENED, assessment, actor=actor, now=now, about=About(step=step)
+        AssessmentAction.REOPENED, assessment, actor=actor, now=now, about=AuditContext(step=step)
     )
     readers = filter(rules.gets_letters, queries.experts(assessment))
     mail.queue(*(mails.evidence_reopened(expert) for expert in readers))
@@ -194,7 +194,7 @@ def hand_over(id: UUID, content: bytes) -> None:
         there = db.session.scalar(of_pack)  # it may have gone while we waited for the lock
         if assessment and there and assessment.pack_id is None:
             owner = AssessmentPack.__tablename__
-            row = files.keep(upload, owner_type=owner, owner_id=id, actor=None)
+            row = files.store_upload(upload, owner_type=owner, owner_id=id, actor=None)
             assessment.pack_id = row.id
             return
     with suppress(FileNotFoundError):

@@ -46,7 +46,7 @@ class TaskWords:
 
 def require_preparing(assessment: Assessment, *, actor: Actor) -> None:
     """Require that somebody may change the evidence, and keep it from being frozen meanwhile."""
-    if not policy.prepares(actor, assessment):
+    if not policy.prepares_assessment(actor, assessment):
         raise NotAllowed
     lock(assessment)
     if reason := rules.not_preparing(assessment):
@@ -107,7 +107,7 @@ def add_document(
     if queries.size_of_documents(score.assessment) + len(upload.content) > MOST_BYTES:
         raise Mistake("file", TOO_MUCH)
     owner = AssessmentDocument.__tablename__
-    stored = files.keep(upload, owner_type=owner, owner_id=key, actor=actor)
+    stored = files.store_upload(upload, owner_type=owner, owner_id=key, actor=actor)
     document = AssessmentDocument(
         id=key, assessment=score.assessment, indicator=score.indicator, title=title, file=stored,
         created_at=now,
@@ -137,7 +137,7 @@ def give_task(
     now: datetime,
 ) -> AssessmentTask:
     """Give somebody a task; what is sent twice under one key is given once."""
-    if not policy.prepares(actor, assessment):
+    if not policy.prepares_assessment(actor, assessment):
         raise NotAllowed
     if here := db.session.get(AssessmentTask, key):
         return here
@@ -160,7 +160,7 @@ def change_task(
     task: AssessmentTask, words: TaskWords, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
     """Reword a task, move its day, or give it to somebody else; one that is done is given again."""
-    if not policy.prepares(actor, task):
+    if not policy.prepares_assessment(actor, task):
         raise NotAllowed
     if task.assessment.state is AssessmentState.GIVEN_UP:
         raise Refused(rules.GIVEN_UP)
@@ -185,7 +185,7 @@ def finish_task(
     task: AssessmentTask, note: str, *, version: int | None = None, actor: Actor, now: datetime
 ) -> None:
     """Say that a task is done, and what came of it."""
-    if not policy.does(actor, task):
+    if not policy.completes_task(actor, task):
         raise NotAllowed
     lock(task)
     if task.done_at is None:

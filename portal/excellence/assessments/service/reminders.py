@@ -28,4 +28,6 @@ def remind_to_freeze(*, now: datetime) -> None:
             continue
         db.session.add(Reminder(subject_id=assessment.id, rule=FREEZE, sent_at=now))
         audit.record(AssessmentAction.REMINDED, assessment, actor=PORTAL, now=now)
-        mail.queue(*(mails.freeze_soon(assessment, each) for each in queries.office(now=now)))
+        mail.queue(
+            *(mails.freeze_soon(assessment, each) for each in queries.membership_staff(now=now))
+        )

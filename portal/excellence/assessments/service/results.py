@@ -12,7 +12,7 @@ from portal.excellence.assessments.workflow import ASSESSMENT
 from portal.extensions import db
 from portal.models import Actor, Assessment, AssessmentScore
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.locks import lock
 from portal.platform.versions import bump_version, require_version
 
@@ -44,7 +44,7 @@ def enter_result(
     )
     step = decide_outcome(assessment, tally, actor=actor, now=now)
     assessment.points, assessment.report_note = tally.points, note
-    about = About(step=step)
+    about = AuditContext(step=step)
     audit.record(AssessmentAction.RESULT, assessment, actor=actor, now=now, about=about)
     return tally
 

@@ -21,14 +21,14 @@ from portal.excellence.assessments.queries.packs import FrozenQuestion
 from portal.excellence.assessments.service import experts as expert_service
 from portal.excellence.assessments.service import packs as service
 from portal.excellence.assessments.views.blueprint import bp
-from portal.excellence.indicators.service.plans import displaced
+from portal.excellence.indicators.service.plans import displaced_indicators
 from portal.models import Assessment, AssessmentPack
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.forms.form import Form
 
 
 @bp.route("/<uuid:id>/freeze", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.assessment, form=FreezeForm)
+@allows(policy.prepares_assessment, on=queries.assessment, form=FreezeForm)
 def freeze(assessment: Assessment, form: FreezeForm) -> ResponseReturnValue:
     """Show what the evidence still lacks, and freeze it."""
     now = request_time()
@@ -40,7 +40,9 @@ def freeze(assessment: Assessment, form: FreezeForm) -> ResponseReturnValue:
         "excellence/assessments/freeze.html",
         assessment=assessment,
         overview=overview_of(assessment),
-        displaced=displaced(assessment.indicator_set, queries.set_in_force(rules.own_day(now))),
+        displaced=displaced_indicators(
+            assessment.indicator_set, queries.set_in_force(rules.own_day(now))
+        ),
         closed=rules.not_preparing(assessment),
         unready=rules.not_freezable(assessment, now=now),
         late=rules.late_to_freeze(assessment, now=now),
@@ -56,7 +58,7 @@ def name_frozen(assessment: Assessment) -> str:
 
 
 @bp.post("/<uuid:id>/reopen")
-@allows(policy.prepares, on=queries.assessment, form=Form)
+@allows(policy.prepares_assessment, on=queries.assessment, form=Form)
 def reopen(assessment: Assessment, form: Form) -> ResponseReturnValue:
     """Take frozen evidence back, to correct it or because the visit was postponed."""
     service.reopen(assessment, actor=current_actor(), now=request_time())
@@ -117,7 +119,7 @@ def page_of(question: FrozenQuestion, form: ExpertScoreForm) -> ResponseReturnVa
 
 
 @bp.post("/<uuid:id>/evidence/<int(max=999):position>/score")
-@allows(policy.judges, on=packs.question, form=ExpertScoreForm)
+@allows(policy.scores_assessment, on=packs.question, form=ExpertScoreForm)
 def score(question: FrozenQuestion, form: ExpertScoreForm) -> ResponseReturnValue:
     """Save an expert's score, and go on to the next question."""
     if not form.accepted:
@@ -138,7 +140,7 @@ def score(question: FrozenQuestion, form: ExpertScoreForm) -> ResponseReturnValu
 
 
 @bp.route("/<uuid:id>/evidence/<int(max=999):position>/ask", methods=["GET", "POST"])
-@allows(policy.judges, on=packs.question, form=AskForm)
+@allows(policy.scores_assessment, on=packs.question, form=AskForm)
 def ask(question: FrozenQuestion, form: AskForm) -> ResponseReturnValue:
     """Ask the office about something in the evidence."""
     id, position = question.pack.assessment_id, question.position

@@ -14,11 +14,11 @@ from portal.models import Assessment, AssessmentExpert, ExpertQuestion
 from portal.web.access import allows, current_actor, request_time
 from portal.web.flashes import flash_people_told
 from portal.web.forms.form import Form
-from portal.web.forms.newcomers import InvitationForm
+from portal.web.forms.invitees import InvitationForm
 
 
 @bp.route("/<uuid:id>/experts", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.assessment, form=InvitationForm)
+@allows(policy.prepares_assessment, on=queries.assessment, form=InvitationForm)
 def invite_expert(assessment: Assessment, form: InvitationForm) -> ResponseReturnValue:
     """Give an expert an account."""
     if not form.accepted:
@@ -32,7 +32,7 @@ def invite_expert(assessment: Assessment, form: InvitationForm) -> ResponseRetur
 
 
 @bp.post("/experts/<uuid:id>/end")
-@allows(policy.prepares, on=packs.expert, form=Form)
+@allows(policy.prepares_assessment, on=packs.expert, form=Form)
 def end_expert(expert: AssessmentExpert, form: Form) -> ResponseReturnValue:
     """Let an expert see nothing any more."""
     id = expert.assessment_id
@@ -42,7 +42,7 @@ def end_expert(expert: AssessmentExpert, form: Form) -> ResponseReturnValue:
 
 
 @bp.route("/asked/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.prepares, on=packs.expert_question, form=AnswerForm)
+@allows(policy.prepares_assessment, on=packs.expert_question, form=AnswerForm)
 def answer(question: ExpertQuestion, form: AnswerForm) -> ResponseReturnValue:
     """Answer what an expert asked."""
     id = question.expert.assessment_id

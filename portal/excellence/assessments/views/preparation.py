@@ -32,7 +32,7 @@ BESIDE = {"document": ".add_document", "task": ".give_task"}
 
 
 @bp.route("/", methods=["GET", "POST"])
-@signed_in(may=policy.office, form=BeginForm)
+@signed_in(may=policy.membership_staff, form=BeginForm)
 def index(form: BeginForm) -> ResponseReturnValue:
     """List the assessments of the cluster, and begin to get ready for another."""
     if form.accepted:
@@ -45,7 +45,7 @@ def index(form: BeginForm) -> ResponseReturnValue:
 
 
 @bp.get("/<uuid:id>")
-@allows(policy.prepares, on=queries.assessment)
+@allows(policy.prepares_assessment, on=queries.assessment)
 def assessment(assessment: Assessment) -> ResponseReturnValue:
     """Show how far an assessment is, and what comes next."""
     if assessment.predates_portal:
@@ -86,7 +86,7 @@ def earlier_assessment_page(assessment: Assessment) -> ResponseReturnValue:
 
 
 @bp.route("/<uuid:id>/visit", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.assessment, form=VisitForm)
+@allows(policy.prepares_assessment, on=queries.assessment, form=VisitForm)
 def visit(assessment: Assessment, form: VisitForm) -> ResponseReturnValue:
     """Say when the experts come."""
     if not form.accepted:
@@ -100,7 +100,7 @@ def visit(assessment: Assessment, form: VisitForm) -> ResponseReturnValue:
 
 
 @bp.route("/<uuid:id>/give-up", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.assessment, form=GiveUpForm)
+@allows(policy.prepares_assessment, on=queries.assessment, form=GiveUpForm)
 def give_up(assessment: Assessment, form: GiveUpForm) -> ResponseReturnValue:
     """Give up an assessment that was begun, and say why."""
     if not form.accepted:
@@ -115,7 +115,7 @@ def give_up(assessment: Assessment, form: GiveUpForm) -> ResponseReturnValue:
 
 
 @bp.route("/<uuid:id>/questions/<int(max=999):position>", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.score, form=ScoreForm)
+@allows(policy.prepares_assessment, on=queries.score, form=ScoreForm)
 def question(score: AssessmentScore, form: ScoreForm) -> ResponseReturnValue:
     """Answer one question, and go on to the next."""
     assessment, position = score.assessment, score.indicator.position
@@ -161,7 +161,7 @@ def question_context(score: AssessmentScore) -> dict[str, object]:
 
 
 @bp.route("/<uuid:id>/questions/<int(max=999):position>/documents", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.score, form=DocumentForm)
+@allows(policy.prepares_assessment, on=queries.score, form=DocumentForm)
 def add_document(score: AssessmentScore, form: DocumentForm) -> ResponseReturnValue:
     """Add a document that shows something."""
     if not form.accepted or form.file.upload is None:
@@ -174,7 +174,7 @@ def add_document(score: AssessmentScore, form: DocumentForm) -> ResponseReturnVa
 
 
 @bp.route("/documents/<uuid:id>/remove", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.document, form=Form)
+@allows(policy.prepares_assessment, on=queries.document, form=Form)
 def remove_document(document: AssessmentDocument, form: Form) -> ResponseReturnValue:
     """Ask, then take a document out of the evidence."""
     if not form.accepted:
@@ -189,7 +189,7 @@ def remove_document(document: AssessmentDocument, form: Form) -> ResponseReturnV
 
 
 @bp.route("/<uuid:id>/questions/<int(max=999):position>/tasks", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.score, form=TaskForm)
+@allows(policy.prepares_assessment, on=queries.score, form=TaskForm)
 def give_task(score: AssessmentScore, form: TaskForm) -> ResponseReturnValue:
     """Give somebody a task that a question brought up."""
     if not form.accepted:
@@ -213,23 +213,23 @@ def back_to(score: AssessmentScore) -> str:
 
 
 @bp.route("/tasks/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.does, on=queries.task, form=DoneForm)
+@allows(policy.completes_task, on=queries.task, form=DoneForm)
 def task(task: AssessmentTask, form: DoneForm) -> ResponseReturnValue:
     """Show a task, and say that it is done."""
     actor = current_actor()
     if not form.accepted:
-        runs = policy.office(actor)
+        runs = policy.membership_staff(actor)
         return form.page("excellence/assessments/task.html", task=task, runs=runs)
     note, version = form.note.data or "", form.edited_version.data
     service.finish_task(task, note, version=version, actor=actor, now=request_time())
     flash(_("Done. Thank you."), "good")
-    if policy.office(actor):
+    if policy.membership_staff(actor):
         return redirect(url_for(".assessment", id=task.assessment_id))
     return redirect(url_for("site.desk"))
 
 
 @bp.route("/tasks/<uuid:id>/change", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.task, form=ChangeTaskForm)
+@allows(policy.prepares_assessment, on=queries.task, form=ChangeTaskForm)
 def change_task(task: AssessmentTask, form: ChangeTaskForm) -> ResponseReturnValue:
     """Reword a task, move its day, or give it to somebody else."""
     if not form.accepted:

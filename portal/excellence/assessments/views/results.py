@@ -31,7 +31,7 @@ def lead_back(assessment: Assessment, reason: Sentence) -> ResponseReturnValue:
 
 
 @bp.route("/<uuid:id>/result", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.assessment, form=EditResultForm)
+@allows(policy.prepares_assessment, on=queries.assessment, form=EditResultForm)
 def result(assessment: Assessment, form: EditResultForm) -> ResponseReturnValue:
     """Enter the points of the report."""
     now, can_enter = request_time(), ASSESSMENT.offers("fail", assessment, actor=current_actor())
@@ -66,7 +66,7 @@ def name_result(tally: Tally) -> str:
 
 
 @bp.route("/<uuid:id>/recommendations", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.assessment, form=RecommendationForm)
+@allows(policy.prepares_assessment, on=queries.assessment, form=RecommendationForm)
 def recommend(assessment: Assessment, form: RecommendationForm) -> ResponseReturnValue:
     """Make something that the report recommends somebody's task."""
     if not form.accepted:
@@ -87,7 +87,7 @@ def recommend(assessment: Assessment, form: RecommendationForm) -> ResponseRetur
 
 
 @bp.route("/<uuid:id>/certificate", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.assessment, form=CertificateForm)
+@allows(policy.prepares_assessment, on=queries.assessment, form=CertificateForm)
 def certificate(assessment: Assessment, form: CertificateForm) -> ResponseReturnValue:
     """Enter the certificate, and where it is shown."""
     if assessment.state is not AssessmentState.PASSED and not form.is_submitted():
@@ -105,7 +105,7 @@ def certificate(assessment: Assessment, form: CertificateForm) -> ResponseReturn
 
 
 @bp.route("/earlier-label", methods=["GET", "POST"])
-@signed_in(may=policy.office, form=EarlierLabelForm)
+@signed_in(may=policy.membership_staff, form=EarlierLabelForm)
 def earlier_label(form: EarlierLabelForm) -> ResponseReturnValue:
     """Enter the label that the cluster won before it had the portal."""
     if not form.accepted:

@@ -30,9 +30,9 @@ from portal.web.forms.fields import (
     MaxLength,
     NewKey,
     PercentField,
-    Trimmed,
+    TrimmedField,
 )
-from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.form import BlankForm, Form, VersionedForm
 from portal.web.forms.uploads import UploadField
 
 LINE = MaxLength(200)
@@ -66,7 +66,7 @@ def colleague_choices(*, former: bool = False) -> list[SelectChoice]:
 class DocumentFields(Form):
     """What a document is, who looks after it, and until when it holds."""
 
-    title = Trimmed(
+    title = TrimmedField(
         _("What is it?"),
         [DataRequired(_("Write what it is.")), LINE],
         description=_("Such as “Statutes, adopted in 2024”."),
@@ -78,7 +78,7 @@ class DocumentFields(Form):
             " Leave it empty if somebody still has to get it."
         ),
     )
-    url = Trimmed(
+    url = TrimmedField(
         _("Or its address on the web"),
         [MaxLength(2000)],
         description=_("For the office only: experts get files, not links."),
@@ -120,7 +120,7 @@ class DocumentForm(DocumentFields):
         return cls(data={"owner_id": current_actor().id, "due_on": later})
 
 
-class EditDocumentForm(Edited, DocumentFields):
+class EditDocumentForm(VersionedForm, DocumentFields):
     """A document that there is already."""
 
     code = SelectField(_("Which indicator does it show?"))
@@ -140,7 +140,7 @@ class EditDocumentForm(Edited, DocumentFields):
 
     def offer_indicators(self) -> None:
         """Let the office choose among the indicators in force; others do not see those."""
-        own = set_in_force(today()) if policy.office(current_actor()) else None
+        own = set_in_force(today()) if policy.membership_staff(current_actor()) else None
         if own is None:
             del self.code
             return
@@ -191,13 +191,13 @@ class PostFields(Form):
     """Who has a post in the office, what they do, and how much of a full post that is."""
 
     person_id = HolderField(_("Who?"))
-    name = Trimmed(
+    name = TrimmedField(
         _("Or their name, if they have no account"),
         [LINE],
         description=_("Write it in the same way each time: posts of one name are one person."),
         render_kw={"autocomplete": "off"},
     )
-    title = Trimmed(_("What do they do?"), [DataRequired(_("Write what they do.")), LINE],
+    title = TrimmedField(_("What do they do?"), [DataRequired(_("Write what they do.")), LINE],
                     description=_("Such as “Adviser”."))  # fmt: skip
     percent = PercentField(
         _("Share of a full post"),
@@ -231,7 +231,7 @@ class PostForm(PostFields, BlankForm):
     key = NewKey()
 
 
-class EditPostForm(Edited, PostFields):
+class EditPostForm(VersionedForm, PostFields):
     """A post that is entered."""
 
     @classmethod
@@ -249,10 +249,10 @@ class TrainingForm(BlankForm):
     """Training that somebody had."""
 
     key = NewKey()
-    title = Trimmed(_("What was it?"), [DataRequired(_("Write what it was.")), LINE],
+    title = TrimmedField(_("What was it?"), [DataRequired(_("Write what it was.")), LINE],
                     description=_("Such as “Course on facilitation”."))  # fmt: skip
     held_on = DayField(_("When?"), [InputRequired(_("Choose a day."))])
-    days = Trimmed(
+    days = TrimmedField(
         _("How many days?"),
         [DataRequired(_("Write a number."))],
         description=_("Half days count: 0.5."),

@@ -31,10 +31,10 @@ from portal.web.forms.fields import (
     NewKey,
     PercentField,
     Prose,
-    Trimmed,
+    TrimmedField,
     WholeField,
 )
-from portal.web.forms.form import Edited, Form
+from portal.web.forms.form import Form, VersionedForm
 from portal.web.forms.uploads import UploadField
 
 LINE = MaxLength(200)
@@ -52,9 +52,9 @@ class SheetField(UploadField):
 class SetForm(Form):
     """A sheet of indicators: it is previewed as parsed, and saved once that was confirmed."""
 
-    name = Trimmed(_("What is it called?"), [DataRequired(_("Write a name.")), LINE],
+    name = TrimmedField(_("What is it called?"), [DataRequired(_("Write a name.")), LINE],
                    description=_("Such as “Quality indicators 2027”."))  # fmt: skip
-    source = Trimmed(_("Where is it from?"), [LINE])
+    source = TrimmedField(_("Where is it from?"), [LINE])
     official = BooleanField(
         _("It is the official sheet"),
         description=_("Only then does missing one of its minimums fail."),
@@ -124,7 +124,7 @@ class SetForm(Form):
         )  # fmt: skip
 
 
-class HundredthsField(DisplayValue, Trimmed):
+class HundredthsField(DisplayValue, TrimmedField):
     """A number as people type it, kept in hundredths."""
 
     data: Any
@@ -147,7 +147,7 @@ class HundredthsField(DisplayValue, Trimmed):
         self.data = int(Decimal(read) * 100)
 
 
-class IndicatorForm(Edited, Form):
+class IndicatorForm(VersionedForm, Form):
     """How an indicator is measured, what passes, and what we aim at."""
 
     calculation = SelectField(_("How the portal works it out"))

@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Row, false, literal, select, true, union_all
 from sqlalchemy.orm import aliased, joinedload, selectinload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import Actor, Assessment, Indicator, IndicatorReading, IndicatorSet
 from portal.platform import indicators
@@ -43,7 +43,7 @@ def sets() -> Sequence[IndicatorSet]:
 
 def indicator_set(id: UUID, *, actor: Actor) -> IndicatorSet:
     """Return a set of indicators. Raises Missing otherwise."""
-    return present(db.session.get(IndicatorSet, id))
+    return require_found(db.session.get(IndicatorSet, id))
 
 
 def assessed_sets() -> frozenset[UUID]:
@@ -54,7 +54,7 @@ def assessed_sets() -> frozenset[UUID]:
 def indicator(id: UUID, *, actor: Actor) -> Indicator:
     """Return an indicator with its set. Raises Missing otherwise."""
     query = select(Indicator).options(joinedload(Indicator.indicator_set))
-    return present(db.session.scalar(query.where(Indicator.id == id)))
+    return require_found(db.session.scalar(query.where(Indicator.id == id)))
 
 
 def values(today: date) -> Mapping[str, Row[str, int | None, datetime, str | None]]:

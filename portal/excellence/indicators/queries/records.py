@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Row, Select, func, or_, select
 from sqlalchemy.orm import joinedload, selectinload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -56,7 +56,7 @@ def documented_codes(today: date) -> frozenset[str]:
 def document(id: UUID, *, actor: Actor) -> EvidenceDocument:
     """Return a document that somebody may see. Raises Missing otherwise."""
     query = EvidenceDocument.visible_to(actor).where(EvidenceDocument.id == id)
-    return present(db.session.scalar(query.options(joinedload(EvidenceDocument.file))))
+    return require_found(db.session.scalar(query.options(joinedload(EvidenceDocument.file))))
 
 
 def cluster(*, actor: Actor) -> Cluster:
@@ -78,13 +78,13 @@ def team() -> Sequence[OfficePost]:
 def post(id: UUID, *, actor: Actor) -> OfficePost:
     """Return a post of the office. Raises Missing otherwise."""
     query = select(OfficePost).options(joinedload(OfficePost.person))
-    return present(db.session.scalar(query.where(OfficePost.id == id)))
+    return require_found(db.session.scalar(query.where(OfficePost.id == id)))
 
 
 def training(id: UUID, *, actor: Actor) -> OfficeTraining:
     """Return training that somebody of the office had. Raises Missing otherwise."""
     query = select(OfficeTraining).options(joinedload(OfficeTraining.post))
-    return present(db.session.scalar(query.where(OfficeTraining.id == id)))
+    return require_found(db.session.scalar(query.where(OfficeTraining.id == id)))
 
 
 def colleagues(*, now: datetime, former: bool = False) -> Sequence[Row[UUID, str, str]]:

@@ -62,7 +62,9 @@ def write_words(document: EvidenceDocument, words: DocumentWords, *, actor: Acto
     if words.upload is None:
         return
     former = document.file
-    document.file = files.keep(words.upload, owner_type=OWNER, owner_id=document.id, actor=actor)
+    document.file = files.store_upload(
+        words.upload, owner_type=OWNER, owner_id=document.id, actor=actor
+    )
     if former:
         db.session.flush()
         files.discard(former)

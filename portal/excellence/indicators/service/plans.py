@@ -117,7 +117,7 @@ def successors(earlier: IndicatorSet, later: IndicatorSet) -> Mapping[UUID, Indi
     return reworded | renumbered | same
 
 
-def displaced(earlier: IndicatorSet, later: IndicatorSet | None) -> Sequence[Indicator]:
+def displaced_indicators(earlier: IndicatorSet, later: IndicatorSet | None) -> Sequence[Indicator]:
     """Return the indicators of a set that a later one numbers anew, or whose number it reuses."""
     if later is None or later is earlier:
         return []

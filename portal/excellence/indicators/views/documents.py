@@ -16,7 +16,7 @@ from portal.web.forms.form import Form
 
 
 @bp.route("/indicators/<uuid:id>/documents", methods=["GET", "POST"])
-@allows(policy.manages, on=queries.indicator, form=DocumentForm)
+@allows(policy.manages_records, on=queries.indicator, form=DocumentForm)
 def add_document(indicator: Indicator, form: DocumentForm) -> ResponseReturnValue:
     """File a document that shows an indicator, or ask somebody to get it."""
     if not form.accepted:
@@ -28,7 +28,7 @@ def add_document(indicator: Indicator, form: DocumentForm) -> ResponseReturnValu
 
 
 @bp.route("/documents/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.looks_after, on=records.document, form=EditDocumentForm)
+@allows(policy.maintains_document, on=records.document, form=EditDocumentForm)
 def document(document: EvidenceDocument, form: EditDocumentForm) -> ResponseReturnValue:
     """Replace a document that ran out, or hand it to somebody else."""
     if not form.accepted:
@@ -41,7 +41,7 @@ def document(document: EvidenceDocument, form: EditDocumentForm) -> ResponseRetu
 
 
 @bp.post("/documents/<uuid:id>/remove")
-@allows(policy.looks_after, on=records.document, form=Form)
+@allows(policy.maintains_document, on=records.document, form=Form)
 def remove_document(document: EvidenceDocument, form: Form) -> ResponseReturnValue:
     """Take a document out of the evidence."""
     code = document.code
@@ -52,7 +52,7 @@ def remove_document(document: EvidenceDocument, form: Form) -> ResponseReturnVal
 
 def back(code: str) -> ResponseReturnValue:
     """Go to the indicator of a document, or to the desk of somebody who may not see that."""
-    if not policy.office(current_actor()):
+    if not policy.membership_staff(current_actor()):
         return redirect(url_for("site.desk"))
     own = queries.set_in_force(queries.today())
     indicator = next((each for each in own.indicators if each.code == code), None) if own else None

@@ -28,7 +28,7 @@ from portal.web.panels import sort_panels
 
 
 @bp.get("/")
-@signed_in(may=policy.office)
+@signed_in(may=policy.membership_staff)
 def index() -> ResponseReturnValue:
     """Show how the cluster stands with every indicator."""
     today = queries.today()
@@ -54,7 +54,7 @@ def index() -> ResponseReturnValue:
 
 
 @bp.get("/indicators/<uuid:id>")
-@allows(policy.manages, on=queries.indicator)
+@allows(policy.manages_records, on=queries.indicator)
 def indicator(indicator: Indicator) -> ResponseReturnValue:
     """Show an indicator: its value, the list behind it, what is missing, what proves it."""
     today, calculation = queries.today(), CALCULATIONS.get(indicator.calculation)
@@ -87,7 +87,7 @@ def page_of(calculation: Calculation | None) -> str:
 
 
 @bp.post("/read")
-@signed_in(may=policy.office, form=Form)
+@signed_in(may=policy.membership_staff, form=Form)
 def read(form: Form) -> ResponseReturnValue:
     """Ask the worker to work out all values now."""
     readings.ask_for_values()

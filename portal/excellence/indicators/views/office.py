@@ -20,7 +20,7 @@ from portal.web.forms.form import Form
 
 
 @bp.route("/team", methods=["GET", "POST"])
-@allows(policy.manages, on=records.cluster, form=FoundedForm)
+@allows(policy.manages_records, on=records.cluster, form=FoundedForm)
 def team(cluster: Cluster, form: FoundedForm) -> ResponseReturnValue:
     """List who works in the office, and say since when there is one."""
     if not form.accepted:
@@ -31,7 +31,7 @@ def team(cluster: Cluster, form: FoundedForm) -> ResponseReturnValue:
 
 
 @bp.route("/team/new", methods=["GET", "POST"])
-@signed_in(may=policy.office, form=PostForm)
+@signed_in(may=policy.membership_staff, form=PostForm)
 def add_post(form: PostForm) -> ResponseReturnValue:
     """Enter somebody of the office."""
     if not form.accepted:
@@ -43,7 +43,7 @@ def add_post(form: PostForm) -> ResponseReturnValue:
 
 
 @bp.route("/team/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.manages, on=records.post, form=EditPostForm)
+@allows(policy.manages_records, on=records.post, form=EditPostForm)
 def edit_post(post: OfficePost, form: EditPostForm) -> ResponseReturnValue:
     """Change a post, or say when it ended."""
     if not form.accepted:
@@ -57,7 +57,7 @@ def edit_post(post: OfficePost, form: EditPostForm) -> ResponseReturnValue:
 
 
 @bp.route("/team/<uuid:id>/training", methods=["GET", "POST"])
-@allows(policy.manages, on=records.post, form=TrainingForm)
+@allows(policy.manages_records, on=records.post, form=TrainingForm)
 def add_training(post: OfficePost, form: TrainingForm) -> ResponseReturnValue:
     """Note training that somebody had."""
     if not form.accepted:
@@ -71,7 +71,7 @@ def add_training(post: OfficePost, form: TrainingForm) -> ResponseReturnValue:
 
 
 @bp.post("/team/<uuid:id>/remove")
-@allows(policy.manages, on=records.post, form=Form)
+@allows(policy.manages_records, on=records.post, form=Form)
 def remove_post(post: OfficePost, form: Form) -> ResponseReturnValue:
     """Take out a post that was entered by mistake."""
     service.remove_post(post, actor=current_actor(), now=request_time())
@@ -80,7 +80,7 @@ def remove_post(post: OfficePost, form: Form) -> ResponseReturnValue:
 
 
 @bp.post("/team/training/<uuid:id>/remove")
-@allows(policy.manages, on=records.training, form=Form)
+@allows(policy.manages_records, on=records.training, form=Form)
 def remove_training(training: OfficeTraining, form: Form) -> ResponseReturnValue:
     """Take out training that was noted by mistake."""
     post_id = training.post_id

@@ -12,7 +12,7 @@ from portal.web.exports import download
 
 
 @bp.get("/platforms")
-@signed_in(may=policy.office)
+@signed_in(may=policy.membership_staff)
 def platforms() -> ResponseReturnValue:
     """Show what platforms ask of us, and what they would miss."""
     readings, profile_language = queries.readings(profile.KEYS, queries.today()), choose_language()
@@ -22,12 +22,12 @@ def platforms() -> ResponseReturnValue:
         "excellence/indicators/platforms.html",
         parts=parts,
         chosen=profile_language,
-        lacks=list(profile.lacks(readings)),
+        lacks=list(profile.unmet_minimums(readings)),
     )
 
 
 @bp.get("/platforms/file")
-@signed_in(may=policy.office)
+@signed_in(may=policy.membership_staff)
 def export_profile() -> ResponseReturnValue:
     """Download the same as a spreadsheet."""
     readings = queries.readings(profile.KEYS, queries.today())

@@ -19,7 +19,7 @@ from portal.web.forms.form import Form
 
 
 @bp.get("/sets")
-@signed_in(may=policy.office)
+@signed_in(may=policy.membership_staff)
 def sets() -> ResponseReturnValue:
     """List the sets that there are, the newest first."""
     all_sets, own = queries.sets(), queries.set_in_force(queries.today())
@@ -31,7 +31,7 @@ def sets() -> ResponseReturnValue:
 
 
 @bp.route("/sets/new", methods=["GET", "POST"])
-@signed_in(may=policy.office, form=SetForm)
+@signed_in(may=policy.membership_staff, form=SetForm)
 def bring_set(form: SetForm) -> ResponseReturnValue:
     """Show a sheet as we read it, and let it count when that was seen."""
     if not form.accepted:
@@ -61,7 +61,7 @@ def flash_not_in_force(brought: IndicatorSet) -> None:
 
 
 @bp.post("/sets/<uuid:id>/remove")
-@allows(policy.manages, on=queries.indicator_set, form=Form)
+@allows(policy.manages_records, on=queries.indicator_set, form=Form)
 def remove_set(indicator_set: IndicatorSet, form: Form) -> ResponseReturnValue:
     """Throw a set away that was brought wrongly."""
     service.remove_set(indicator_set, actor=current_actor(), now=request_time())
@@ -70,7 +70,7 @@ def remove_set(indicator_set: IndicatorSet, form: Form) -> ResponseReturnValue:
 
 
 @bp.route("/indicators/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.manages, on=queries.indicator, form=IndicatorForm)
+@allows(policy.manages_records, on=queries.indicator, form=IndicatorForm)
 def edit_indicator(indicator: Indicator, form: IndicatorForm) -> ResponseReturnValue:
     """Change how an indicator is measured, what passes, and what we aim at."""
     if not form.accepted:

@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import and_, case, or_, select
 from sqlalchemy.orm import aliased, joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.governance.bodies.queries.electorate import is_member, was_member
 from portal.governance.bodies.queries.seats import not_over
@@ -65,7 +65,7 @@ def bodies(*, actor: Actor | None, with_dissolved: bool = False) -> Sequence[Bod
 
 def body(slug: str, *, actor: Actor | None) -> Body:
     """Find a body that this visitor may read of."""
-    return present(db.session.scalar(Body.visible_to(actor).where(Body.slug == slug)))
+    return require_found(db.session.scalar(Body.visible_to(actor).where(Body.slug == slug)))
 
 
 def seats_of(body: Body, *, actor: Actor | None, now: datetime) -> Sequence[SeatShown]:

@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Row, Select, exists, or_, select, union
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -39,13 +39,13 @@ def seat(id: UUID, *, actor: Actor) -> BodySeat:
     """Find a seat that this person may know of."""
     whole = (joinedload(BodySeat.body), joinedload(BodySeat.person))
     query = BodySeat.visible_to(actor).where(BodySeat.id == id).options(*whole)
-    return present(db.session.scalar(query))
+    return require_found(db.session.scalar(query))
 
 
 def request(id: UUID, *, actor: Actor) -> SeatRequest:
     """Find a request for a seat that this person may know of."""
     query = SeatRequest.visible_to(actor).where(SeatRequest.id == id)
-    return present(db.session.scalar(query.options(joinedload(SeatRequest.body))))
+    return require_found(db.session.scalar(query.options(joinedload(SeatRequest.body))))
 
 
 def not_over(*, now: datetime) -> ColumnElement[bool]:

@@ -32,7 +32,7 @@ from portal.models import (
 )
 from portal.models.members.membership import counts_now
 from portal.platform import audit, cluster, mail, signals
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 
 ASKED_ALREADY = Sentence(
     N_("You have asked already. We write to you as soon as there is an answer.")
@@ -54,7 +54,7 @@ def join(
     body: Body, message: str = "", *, revision_id: UUID | None = None, actor: Actor, now: datetime
 ) -> BodySeat | SeatRequest:
     """Join an open body, else request a seat. `revision_id` names the accepted rules."""
-    if not policy.asks(actor, body):
+    if not policy.requests_seat(actor, body):
         raise NotAllowed
     require_present(body)
     organisation_id = member_of(actor, now=now).organisation_id
@@ -170,5 +170,5 @@ def withdraw(request: SeatRequest, *, actor: Actor, now: datetime) -> None:
 
 def record(action: BodyAction, request: SeatRequest, *, actor: Actor, now: datetime) -> None:
     """Record what became of a request, also for the organisation that it was made for."""
-    about = About(organisation_id=request.organisation_id)
+    about = AuditContext(organisation_id=request.organisation_id)
     audit.record(action, request, actor=actor, now=now, about=about)

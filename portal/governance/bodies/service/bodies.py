@@ -86,7 +86,7 @@ class BodyTerms:
 
 def make_body(terms: BodyTerms, *, key: UUID | None = None, actor: Actor, now: datetime) -> Body:
     """Make a body, once for each key. Its address comes from its English name and stays."""
-    if not policy.office(actor):
+    if not policy.membership_staff(actor):
         raise NotAllowed
     if key and (existing := db.session.get(Body, key)):
         return existing
@@ -160,7 +160,7 @@ def edit_body(
 
     Another quorum holds from now on, unless it `corrects_quorum` that was entered wrongly.
     """
-    if not policy.manages(actor, body):
+    if not policy.manages_body(actor, body):
         raise NotAllowed
     require_present(body)
     require_version(body, version, theirs={name: getattr(body, name) for name in asdict(terms)})
@@ -269,7 +269,7 @@ def still_to_come(body: Body, *, now: datetime) -> str | Bilingual | None:
 
 def dissolve_body(body: Body, *, actor: Actor, now: datetime) -> None:
     """End a body and every seat in it, and tell its people. What it did stays to be read."""
-    if not policy.manages(actor, body):
+    if not policy.manages_body(actor, body):
         raise NotAllowed
     require_present(body)
     if title := still_to_come(body, now=now):

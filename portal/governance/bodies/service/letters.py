@@ -15,7 +15,7 @@ from portal.governance.bodies.queries import seats as queries
 from portal.governance.bodies.service.bodies import require_present
 from portal.models import Actor, Body, Person, Reminder
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.reminders import claim_first_sending
 
 NOBODY = Sentence(N_("Nobody sits here yet who can be written to."))
@@ -30,7 +30,7 @@ def write_to_all(body: Body, subject: str, text: str, *, actor: Actor, now: date
 
     What is sent twice reaches each of them once.
     """
-    if not policy.writes(actor, body):
+    if not policy.writes_to_body(actor, body):
         raise NotAllowed
     require_present(body)
     people = queries.people_to_write_to(body, now=now)
@@ -45,7 +45,7 @@ def write_to_all(body: Body, subject: str, text: str, *, actor: Actor, now: date
         for each in new
     ]
     mail.queue(*letters)
-    about = About(note=subject, internal=True, details={"people": len(new)})
+    about = AuditContext(note=subject, internal=True, details={"people": len(new)})
     audit.record(BodyAction.WRITTEN_TO, body, actor=actor, now=now, about=about)
     return len(new)
 

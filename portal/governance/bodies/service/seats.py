@@ -55,10 +55,10 @@ from portal.models import (
     SeatRole,
 )
 from portal.models.members.people import is_notified
-from portal.platform import audit, language, mail, newcomers, signals
-from portal.platform.audit import About
+from portal.platform import audit, invitees, language, mail, signals
+from portal.platform.audit import AuditContext
 from portal.platform.auth.roles import in_force
-from portal.platform.newcomers import InvitedPerson
+from portal.platform.invitees import InvitedPerson
 from portal.platform.organisations import has_left, require_unmerged
 
 ENDED = "ended"
@@ -107,11 +107,11 @@ def appoint(
     Whoever sits there in another role, or for another organisation, has the new seat from then on;
     whoever asked has their answer.
     """
-    if not policy.appoints(actor, body):
+    if not policy.gives_seats(actor, body):
         raise NotAllowed
     if terms.organisation_id:
         require_unmerged(terms.organisation_id)
-    person = newcomers.find_or_make(invited, now=now)
+    person = invitees.find_or_make(invited, now=now)
     require_present(body)
     terms = replace(terms, votes=has_vote(terms, now=now))
     term = rules.term_between(terms.days, zone=language.zone(), now=now)
@@ -163,7 +163,7 @@ def answer_request(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
     request = requests.open_request(seat.body, seat.person)
     if request is None or is_past(seat, now=now):
         return
-    if policy.answers(actor, request):
+    if policy.answers_request(actor, request):
         requests.answer(request, "accept", actor=actor, now=now)
     else:  # an organisation named them, or the members elected them
         requests.answer(request, "lapse", actor=PORTAL, now=now)
@@ -238,7 +238,7 @@ def announce(seat: BodySeat, *, now: datetime) -> None:
 
 def end_seat(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
     """End a seat, and the rights that it gives. One that waits for a successor is left empty."""
-    if not policy.ends(actor, seat):
+    if not policy.ends_seat(actor, seat):
         raise NotAllowed
     lock(seat)
     if seat.awaits_successor:
@@ -320,15 +320,15 @@ def hand_on(
 
     An organisation whose person left chooses among its own.
     """
-    if not policy.hands_on(actor, seat):
+    if not policy.hands_on_seat(actor, seat):
         raise NotAllowed
     if organisation_id := organisation.id if organisation else seat.organisation_id:
         require_unmerged(organisation_id)
     lock(seat)
     if not seat.awaits_successor:
         require_undecided(seat, now=now)
-    person = newcomers.find_or_make(invited, now=now)
-    if not policy.appoints(actor, seat.body):
+    person = invitees.find_or_make(invited, now=now)
+    if not policy.gives_seats(actor, seat.body):
         require_own_successor(person, seat, now=now)
         require_rest_of_term(seat, days, now=now)
     term = rules.term_between(days, zone=language.zone(), now=now)
@@ -361,7 +361,7 @@ def hand_on(
 def require_own_successor(person: Person, seat: BodySeat, *, now: datetime) -> None:
     """Let an organisation name only somebody of its own, and end no seat that is not its own."""
     require_still_member(seat, now=now)
-    if not belongs(person, seat.organisation_id, now=now):
+    if not belongs_to_organisation(person, seat.organisation_id, now=now):
         raise Mistake("email", NOT_YOURS)
     for other in queries.open_seats(seat.body, now=now):
         if other.person_id == person.id and other.organisation_id != seat.organisation_id:
@@ -376,7 +376,7 @@ def own_organisation(
     That is the same organisation if they belong to it, or the one for which they sit there already,
     or their own, a member first. Who belongs to none is expected to join the one that has the seat.
     """
-    if belongs(person, seat.organisation_id, now=now):
+    if belongs_to_organisation(person, seat.organisation_id, now=now):
         return seat.organisation_id
     for held in (*others, seat, *queries.open_seats(seat.body, now=now)):
         sat_for = held.organisation_id
@@ -403,7 +403,9 @@ def vacate(seat: BodySeat, days: SeatPeriod, *, actor: Actor, now: datetime) -> 
         raise Mistake("ends_on", BEFORE_THE_SEAT)
     if not seat.awaits_successor:
         close(seat, HANDED_ON, actor=actor, now=term.starts_at)
-    elif seat.ends_at and policy.appoints(actor, seat.body):  # the portal heard of the leaving late
+    elif seat.ends_at and policy.gives_seats(
+        actor, seat.body
+    ):  # the portal heard of the leaving late
         seat.ends_at = max(seat.starts_at, min(seat.ends_at, term.starts_at))
     seat.awaits_successor = False
     db.session.flush()
@@ -419,7 +421,7 @@ def carry_over(seat: BodySeat, following: BodySeat, *, now: datetime) -> None:
     carry_deputies(seat, following, now=now)
 
 
-def belongs(person: Person, organisation_id: UUID | None, *, now: datetime) -> bool:
+def belongs_to_organisation(person: Person, organisation_id: UUID | None, *, now: datetime) -> bool:
     """Tell whether somebody belongs to an organisation now."""
     query = select(Affiliation.id).where(
         Affiliation.person_id == person.id,
@@ -453,7 +455,7 @@ def why_not_there(
     person: Person, organisation: Organisation | None, *, now: datetime
 ) -> Sentence | None:
     """Say why a seat that somebody has for an organisation would not count, if it would not."""
-    if organisation is None or belongs(person, organisation.id, now=now):
+    if organisation is None or belongs_to_organisation(person, organisation.id, now=now):
         return None
     return Sentence(NOT_THERE_YET, {"organisation": organisation.display_name})
 
@@ -469,7 +471,7 @@ def why_nothing_to_accept(seat: BodySeat, *, now: datetime) -> Sentence | None:
 
 def accept_rules(seat: BodySeat, revision_id: UUID | None, *, actor: Actor, now: datetime) -> None:
     """Accept the rules on competition as they were shown: from then on the seat counts."""
-    if not policy.holds(actor, seat):
+    if not policy.holds_seat(actor, seat):
         raise NotAllowed
     lock(seat)
     require_open(seat, now=now)
@@ -492,5 +494,5 @@ def record(
 ) -> None:
     """Record what became of a seat, also for the organisation that it is held for."""
     details = {} if follows is None else {FOLLOWS: [str(each.id) for each in follows]}
-    about = About(organisation_id=seat.organisation_id, details=details)
+    about = AuditContext(organisation_id=seat.organisation_id, details=details)
     audit.record(action, seat, actor=actor, now=now, about=about)

@@ -21,7 +21,7 @@ WAS_USED = N_("%(name)s came to a meeting or voted with this seat, so the term s
 
 def strike_out(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
     """Leave a term no length, as if its holder had never begun."""
-    if not policy.strikes_out(actor, seat):
+    if not policy.strikes_out_seat(actor, seat):
         raise NotAllowed
     seats.lock(seat)
     if seat.ends_at == seat.starts_at:

@@ -32,7 +32,7 @@ def join_body(body: Body, form: JoinForm) -> ResponseReturnValue:
 
 
 @bp.post("/boards/requests/<uuid:id>/accept")
-@allows(policy.answers, on=seats.request)
+@allows(policy.answers_request, on=seats.request)
 def accept_request(request: SeatRequest) -> ResponseReturnValue:
     """Give somebody the seat that they asked for."""
     seat = service.accept(request, actor=current_actor(), now=request_time())
@@ -42,7 +42,7 @@ def accept_request(request: SeatRequest) -> ResponseReturnValue:
 
 
 @bp.route("/boards/requests/<uuid:id>/decline", methods=["GET", "POST"])
-@allows(policy.answers, on=seats.request, form=DeclineForm)
+@allows(policy.answers_request, on=seats.request, form=DeclineForm)
 def decline_request(request: SeatRequest, form: DeclineForm) -> ResponseReturnValue:
     """Say no to somebody who asked for a seat."""
     if not form.accepted:
@@ -55,7 +55,7 @@ def decline_request(request: SeatRequest, form: DeclineForm) -> ResponseReturnVa
 
 
 @bp.post("/boards/requests/<uuid:id>/withdraw")
-@allows(policy.takes_back, on=seats.request)
+@allows(policy.withdraws_request, on=seats.request)
 def withdraw_request(request: SeatRequest) -> ResponseReturnValue:
     """Take back that one asked for a seat."""
     service.withdraw(request, actor=current_actor(), now=request_time())

@@ -34,7 +34,7 @@ def bodies() -> ResponseReturnValue:
         "governance/bodies/bodies.html",
         bodies=queries.bodies(actor=actor, with_dissolved=True),
         own=set(actor.body_ids) if actor else set(),
-        office=actor is not None and policy.office(actor),
+        office=actor is not None and policy.membership_staff(actor),
     )
 
 
@@ -66,12 +66,12 @@ def rights(body: Body, *, actor: Actor | None) -> dict[str, object]:
     requests = queries.open_requests(body, actor=actor)
     return {
         "own_request": next((row for row in requests if row.person_id == actor.id), None),
-        "office": policy.office(actor),
-        "appoints": policy.appoints(actor, body),
-        "writes": policy.writes(actor, body),
-        "may_join": policy.asks(actor, body) and actor.is_of_member,
+        "office": policy.membership_staff(actor),
+        "appoints": policy.gives_seats(actor, body),
+        "writes": policy.writes_to_body(actor, body),
+        "may_join": policy.requests_seat(actor, body) and actor.is_of_member,
         "requests": requests,
-        "hands_on": policy.hands_on,
+        "hands_on": policy.hands_on_seat,
         "reads_names": policy.reads_names(actor),
     }
 
@@ -87,12 +87,12 @@ def people_of_body(body: Body) -> ResponseReturnValue:
         more = {"members": members, "names": names}
         return render_template("governance/bodies/assembly.html", body=body, **more)
     former = queries.former_seats(body, mark, actor=actor, now=now)
-    edits = policy.appoints(actor, body) and not body.dissolved_on
+    edits = policy.gives_seats(actor, body) and not body.dissolved_on
     return render_template("governance/bodies/former.html", body=body, former=former, edits=edits)
 
 
 @bp.route("/boards/new", methods=["GET", "POST"])
-@signed_in(may=policy.office, form=NewBodyForm)
+@signed_in(may=policy.membership_staff, form=NewBodyForm)
 def make_body(form: NewBodyForm) -> ResponseReturnValue:
     """Make a board or a group."""
     if not form.accepted:
@@ -107,7 +107,7 @@ def make_body(form: NewBodyForm) -> ResponseReturnValue:
 
 
 @bp.route("/boards/<slug>/edit", methods=["GET", "POST"])
-@allows(policy.manages, on=queries.body, form=EditBodyForm)
+@allows(policy.manages_body, on=queries.body, form=EditBodyForm)
 def edit_body(body: Body, form: EditBodyForm) -> ResponseReturnValue:
     """Change what a board or a group is."""
     if not form.accepted:
@@ -122,7 +122,7 @@ def edit_body(body: Body, form: EditBodyForm) -> ResponseReturnValue:
 
 
 @bp.post("/boards/<slug>/dissolve")
-@allows(policy.manages, on=queries.body)
+@allows(policy.manages_body, on=queries.body)
 def dissolve_body(body: Body) -> ResponseReturnValue:
     """End a board or a group, and all seats in it."""
     service.dissolve_body(body, actor=current_actor(), now=request_time())
@@ -131,7 +131,7 @@ def dissolve_body(body: Body) -> ResponseReturnValue:
 
 
 @bp.route("/boards/<slug>/write", methods=["GET", "POST"])
-@allows(policy.writes, on=queries.body, form=LetterForm)
+@allows(policy.writes_to_body, on=queries.body, form=LetterForm)
 def write_to_body(body: Body, form: LetterForm) -> ResponseReturnValue:
     """Write to everybody in a body."""
     if not form.accepted:

@@ -20,7 +20,7 @@ from portal.web.flashes import flash_people_told, warn_if_unconfirmed
 
 
 @bp.route("/boards/<slug>/appoint", methods=["GET", "POST"])
-@allows(policy.appoints, on=bodies.body, form=AppointForm, fresh=True)
+@allows(policy.gives_seats, on=bodies.body, form=AppointForm, fresh=True)
 def appoint(body: Body, form: AppointForm) -> ResponseReturnValue:
     """Give somebody a seat."""
     if not form.accepted:
@@ -35,11 +35,11 @@ def appoint(body: Body, form: AppointForm) -> ResponseReturnValue:
 
 
 @bp.route("/boards/seats/<uuid:id>/hand-on", methods=["GET", "POST"])
-@allows(policy.hands_on, on=seats.seat, form=NextTermForm, fresh=True)
+@allows(policy.hands_on_seat, on=seats.seat, form=NextTermForm, fresh=True)
 def hand_on_seat(seat: BodySeat, form: NextTermForm) -> ResponseReturnValue:
     """Give a seat to somebody else, or for another term."""
     actor, now = current_actor(), request_time()
-    sees_body = policy.appoints(actor, seat.body)  # who names a successor of their own may not
+    sees_body = policy.gives_seats(actor, seat.body)  # who names a successor of their own may not
     back = url_for(".body", slug=seat.body.slug) if sees_body else url_for("site.desk")
     if not form.accepted:
         if not sees_body:
@@ -55,7 +55,7 @@ def hand_on_seat(seat: BodySeat, form: NextTermForm) -> ResponseReturnValue:
     if reason := service.why_inactive(following, now=now):
         flash(translate_sentence(reason), "wait")
     has_left = seat.person_id == actor.id and following.person.id != actor.id
-    return redirect(url_for(".bodies") if has_left and not policy.office(actor) else back)
+    return redirect(url_for(".bodies") if has_left and not policy.membership_staff(actor) else back)
 
 
 def flash_new(seat: BodySeat, *, handed_on: bool = False) -> None:
@@ -72,7 +72,7 @@ def flash_new(seat: BodySeat, *, handed_on: bool = False) -> None:
 
 
 @bp.post("/boards/seats/<uuid:id>/end")
-@allows(policy.ends, on=seats.seat)
+@allows(policy.ends_seat, on=seats.seat)
 def end_seat(seat: BodySeat) -> ResponseReturnValue:
     """End a seat; one that waits for a successor is left empty."""
     actor, now = current_actor(), request_time()
@@ -86,7 +86,7 @@ def end_seat(seat: BodySeat) -> ResponseReturnValue:
 
 
 @bp.post("/boards/seats/<uuid:id>/strike-out")
-@allows(policy.strikes_out, on=seats.seat)
+@allows(policy.strikes_out_seat, on=seats.seat)
 def strike_out_seat(seat: BodySeat) -> ResponseReturnValue:
     """Strike out a term that was entered by mistake."""
     wrong_terms.strike_out(seat, actor=current_actor(), now=request_time())
@@ -95,7 +95,7 @@ def strike_out_seat(seat: BodySeat) -> ResponseReturnValue:
 
 
 @bp.route("/boards/seats/<uuid:id>/rules", methods=["GET", "POST"])
-@allows(policy.holds, on=seats.seat, form=RulesForm)
+@allows(policy.holds_seat, on=seats.seat, form=RulesForm)
 def accept_rules(seat: BodySeat, form: RulesForm) -> ResponseReturnValue:
     """Read the rules on competition and accept them."""
     now = request_time()

@@ -19,9 +19,9 @@ from portal.governance.meetings.queries.minutes import attendances
 from portal.models import BodyMeeting, Presence
 from portal.platform.auth.who import request_time
 from portal.platform.paging import PageOfRows
-from portal.web.forms.fields import MaxLength, Trimmed
+from portal.web.forms.checkboxes import TickField
+from portal.web.forms.fields import MaxLength, TrimmedField
 from portal.web.forms.form import BlankForm
-from portal.web.forms.ticks import TickField
 
 
 class AttendanceForm(BlankForm):
@@ -50,7 +50,7 @@ class AttendanceForm(BlankForm):
 
     def offer_seats(self, meeting: BodyMeeting) -> None:
         """Offer everybody who has a seat."""
-        places = queries.places(meeting, that_day=True, now=request_time())
+        places = queries.counted_seats(meeting, that_day=True, now=request_time())
         names = name_people(each.seat.person for each in places)
         self.there.choices = [
             SelectChoice(each.seat.id, names[each.seat.person_id]) for each in places
@@ -94,7 +94,7 @@ class MembersForm(AttendanceForm):
 
     members = TickField(_("Which members were there?"), coerce=as_id)
     ticked_before = HiddenField()
-    looked_for = Trimmed(
+    looked_for = TrimmedField(
         _("Look for another member"),
         [MaxLength(200)],
         description=_("Your ticks are saved first. Then you see the members with this name."),

@@ -12,7 +12,7 @@ from wtforms.validators import DataRequired, Optional
 from portal.governance.bodies.namesakes import person_choices
 from portal.models import Body, BodyKind, GovernanceAudience, Person, Resolution, ResultRow
 from portal.platform.language import localized_text
-from portal.web.forms.fields import DayField, MarkedText, MaxLength, Prose, Trimmed, Validator
+from portal.web.forms.fields import DayField, MarkedText, MaxLength, Prose, TrimmedField, Validator
 from portal.web.forms.words import WordField, choices
 
 LINE = MaxLength(160)
@@ -27,9 +27,9 @@ def as_id(value: object) -> UUID | None:
         return None
 
 
-def title_field(label: LazyString, **more: object) -> Trimmed:
+def title_field(label: LazyString, **more: object) -> TrimmedField:
     """Ask for a title."""
-    return Trimmed(label, validators=[DataRequired(_("Write a title.")), LINE], **more)
+    return TrimmedField(label, validators=[DataRequired(_("Write a title.")), LINE], **more)
 
 
 def words_field(label: LazyString, *, required: LazyString | None = None, **more: object) -> Prose:

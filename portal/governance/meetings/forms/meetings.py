@@ -26,8 +26,8 @@ from portal.governance.meetings.service.meetings import MeetingFacts
 from portal.models import AgendaItem, AgendaPurpose, BodyMeeting, Person
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.addresses import ADDRESS
-from portal.web.forms.fields import Between, MaxLength, NewKey, Trimmed, WholeField
-from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.fields import InRange, MaxLength, NewKey, TrimmedField, WholeField
+from portal.web.forms.form import BlankForm, Form, VersionedForm
 from portal.web.forms.times import ZonedField
 from portal.web.forms.uploads import UploadField
 from portal.web.forms.words import WordField, choices
@@ -45,11 +45,11 @@ class MeetingFields(Form):
         default=120,
         validators=[
             InputRequired(_("Write how many minutes it takes.")),
-            Between(5, 2880),
+            InRange(5, 2880),
         ],
     )
-    place = Trimmed(_("Where?"), validators=[LINE])
-    link = Trimmed(
+    place = TrimmedField(_("Where?"), validators=[LINE])
+    link = TrimmedField(
         _("Link to a video meeting"),
         validators=[
             Optional(),
@@ -114,7 +114,7 @@ class NoticeField(Form):
     )
 
 
-class EditMeetingForm(Edited, MeetingFields, NoticeField, CalledField):
+class EditMeetingForm(VersionedForm, MeetingFields, NoticeField, CalledField):
     """The same about a meeting that there is; how it was called, where the portal did not."""
 
     @classmethod
@@ -193,7 +193,7 @@ class NewItemForm(ItemFields, BlankForm):
     key = NewKey()
 
 
-class EditItemForm(Edited, ItemFields):
+class EditItemForm(VersionedForm, ItemFields):
     """Edit an existing item."""
 
 

@@ -52,7 +52,7 @@ from portal.models import (
 from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.fields import NewKey
-from portal.web.forms.form import BlankForm, Edited, EditedVersion, Form
+from portal.web.forms.form import BlankForm, EditedVersion, Form, VersionedForm
 from portal.web.forms.words import WordField, choices
 
 VOTE_GONE = _(
@@ -61,7 +61,7 @@ VOTE_GONE = _(
 )
 
 
-class MinutesForm(Edited, Form):
+class MinutesForm(VersionedForm, Form):
     """What the minutes say of an item."""
 
     minutes_text = marked_field(_("What was said?"))
@@ -168,7 +168,9 @@ class ResolutionForm(BlankForm):
         form: Self = type(cls.__name__, (cls,), vote_fields(there.seats))()
         form.item, form.there = item, there
         held_on = language.day_of(item.meeting.starts_at, language.zone())
-        earlier = queries.replaceable(item.meeting.body_id, until=held_on, actor=current_actor())
+        earlier = queries.replaceable_resolutions(
+            item.meeting.body_id, until=held_on, actor=current_actor()
+        )
         form.earlier = {each.id: each for each in earlier}
         form.replaces_id.choices = resolution_choices(form.earlier.values())
         people = people_choices(people_in_charge(now=request_time()))

@@ -19,7 +19,7 @@ class ReplacementMixin:
 
     def offer_earlier(self, body: Body | None, *, current: Resolution | None = None) -> None:
         """Offer what the body resolved and what is in force, and what was chosen before."""
-        earlier = queries.replaceable(body.id, actor=current_actor()) if body else []
+        earlier = queries.replaceable_resolutions(body.id, actor=current_actor()) if body else []
         self.replaces_id.choices = resolution_choices(earlier, also=current)
 
 

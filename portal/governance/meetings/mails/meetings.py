@@ -8,7 +8,7 @@ from uuid import UUID
 from portal.core.wording import N_, Bilingual, Sentence, TimeSpan
 from portal.governance.meetings.calendars import meeting_entry
 from portal.models import AgendaItem, AgendaPurpose, BodyMeeting, Person
-from portal.platform import language, mail, newcomers
+from portal.platform import invitees, language, mail
 from portal.platform.calendar import CalendarEntry
 from portal.platform.mail import Letter
 
@@ -39,8 +39,8 @@ def invitation_letters(
     subject = N_("%(body)s meets on %(when)s")
     late = (LATE,) if meeting.short_notice else ()
     return letters(
-        meeting, people, subject, first=(MEETS, *late, *places(meeting)), last=(ASK, IN_CALENDAR),
-        agenda=agenda, now=now,
+        meeting, people, subject, first=(MEETS, *late, *venue_lines(meeting)),
+        last=(ASK, IN_CALENDAR), agenda=agenda, now=now,
     )  # fmt: skip
 
 
@@ -106,7 +106,7 @@ def change_letters(
     first = N_("%(body)s now meets from %(period)s.")
     anew = N_("Where the time is new, say once more whether you come.")
     late = (LATE,) if meeting.short_notice else ()
-    first_lines = (first, *late, *places(meeting))
+    first_lines = (first, *late, *venue_lines(meeting))
     return letters(meeting, people, subject, first=first_lines, last=(anew, IN_CALENDAR), now=now)
 
 
@@ -155,7 +155,7 @@ def cancellation_letters(
     return letters(meeting, people, subject, first=(first, *why), last=(OUT,), now=now)
 
 
-def places(meeting: BodyMeeting) -> Sequence[str]:
+def venue_lines(meeting: BodyMeeting) -> Sequence[str]:
     """Return the lines about where a meeting is, where that is known."""
     return [line for line, value in ((WHERE, meeting.place), (LINK, meeting.link)) if value]
 
@@ -184,7 +184,7 @@ def letters(
             **mail.to(person),
             subject=Sentence(subject, values),
             paragraphs=(*above, *agenda, *below),
-            **newcomers.lead_to(person, page, label, now=now),
+            **invitees.lead_to(person, page, label, now=now),
             why=Sentence(WHY, values),
             entry=entry_for(meeting, person),
             place=f"{meeting.place} {meeting.link}",

@@ -6,7 +6,7 @@ from datetime import datetime
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.governance.meetings.rules import SILENCE
 from portal.models import Actor, BodyMeeting, MeetingMinutes, Person
-from portal.platform import mail, newcomers
+from portal.platform import invitees, mail
 from portal.platform.mail import Letter
 
 WHY = N_("You get this because you have or had a seat in %(body)s.")
@@ -73,6 +73,6 @@ def letter(
         **mail.to(person),
         subject=Sentence(subject, values),
         paragraphs=(Sentence(text, values),),
-        **newcomers.lead_to(person, page, Sentence(N_("Read the minutes")), now=now),
+        **invitees.lead_to(person, page, Sentence(N_("Read the minutes")), now=now),
         why=Sentence(WHY, values),
     )

@@ -4,7 +4,7 @@ from datetime import datetime
 
 from portal.core.wording import N_, Sentence
 from portal.models import FollowUp, Person, Resolution
-from portal.platform import mail, newcomers
+from portal.platform import invitees, mail
 from portal.platform.mail import Letter
 
 OPEN = Sentence(N_("Open the resolution"))
@@ -23,7 +23,7 @@ def to_owner(follow_up: FollowUp, owner: Person, *, now: datetime) -> Letter:
             Sentence(N_("You were chosen to see to “%(title)s”."), values),
             Sentence(by if follow_up.due_on else open_ended, values),
         ),
-        **newcomers.lead_to(owner, f"/resolutions/{resolution.id}", OPEN, now=now),
+        **invitees.lead_to(owner, f"/resolutions/{resolution.id}", OPEN, now=now),
         why=Sentence(N_("You get this because you were named in resolution %(number)s."), values),
     )
 

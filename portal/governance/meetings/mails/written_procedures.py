@@ -8,7 +8,7 @@ from portal.core.wording import N_, Bilingual, Sentence
 from portal.governance.letters import would_replace
 from portal.governance.meetings.mails.meetings import WHY
 from portal.models import Person, ResolutionOutcome, WrittenProcedure
-from portal.platform import mail, newcomers
+from portal.platform import invitees, mail
 from portal.platform.mail import Letter
 
 
@@ -93,7 +93,7 @@ def letters(
             **mail.to(person),
             subject=Sentence(subject, values),
             paragraphs=(*(Sentence(text, values) for text in texts), *more),
-            **newcomers.lead_to(person, page, label, now=now),
+            **invitees.lead_to(person, page, label, now=now),
             why=Sentence(WHY, values),
         )
         for person in people

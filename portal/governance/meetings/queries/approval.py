@@ -126,7 +126,7 @@ def members_on_minutes(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> 
 def corrections_to_make(meeting: BodyMeeting, *, actor: Actor) -> Mapping[str, Sequence[str]]:
     """Return the requested corrections while the minutes are reopened, else nothing."""
     is_reopened = meeting.state is BodyMeetingState.HELD and rules.has_sent_minutes(meeting)
-    if not (is_reopened and policy.prepares(actor, meeting)):
+    if not (is_reopened and policy.prepares_business(actor, meeting)):
         return {}
     rows = db.session.execute(select_corrections(meeting, actor=actor))
     return by_text((row.correction, row.name) for row in rows)

@@ -20,7 +20,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import aliased, joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.governance.bodies.queries.seats import open_seats
 from portal.governance.meetings.audit_actions import MeetingAction
@@ -74,20 +74,20 @@ MOST_OWED = 20
 
 def body(slug: str, *, actor: Actor) -> Body:
     """Find a body that this person may know of. Raises Missing otherwise."""
-    return present(db.session.scalar(Body.visible_to(actor).where(Body.slug == slug)))
+    return require_found(db.session.scalar(Body.visible_to(actor).where(Body.slug == slug)))
 
 
 def meeting(id: UUID, *, actor: Actor) -> BodyMeeting:
     """Find a meeting with its body. Raises Missing for others than its people."""
     query = BodyMeeting.visible_to(actor).where(BodyMeeting.id == id)
-    return present(db.session.scalar(query.options(joinedload(BodyMeeting.body))))
+    return require_found(db.session.scalar(query.options(joinedload(BodyMeeting.body))))
 
 
 def item(id: UUID, *, actor: Actor) -> AgendaItem:
     """Find an item of an agenda. Raises Missing also for those who stepped out of it."""
     whole = joinedload(AgendaItem.meeting).joinedload(BodyMeeting.body)
     query = AgendaItem.visible_to(actor).where(AgendaItem.id == id)
-    return present(db.session.scalar(query.options(whole)))
+    return require_found(db.session.scalar(query.options(whole)))
 
 
 @dataclass(frozen=True)
@@ -103,7 +103,7 @@ def item_paper(id: UUID, paper_id: UUID, *, actor: Actor) -> ItemPaper:
     agenda_item = item(id, actor=actor)
     papers = papers_of([agenda_item.id]).get(agenda_item.id, ())
     return ItemPaper(
-        agenda_item, present(next((row for row in papers if row.id == paper_id), None))
+        agenda_item, require_found(next((row for row in papers if row.id == paper_id), None))
     )
 
 
@@ -125,7 +125,7 @@ def recusal(id: UUID, person_id: UUID, *, actor: Actor) -> Recusal:
     rows = select(Recusal).where(
         Recusal.item_id == item(id, actor=actor).id, Recusal.person_id == person_id
     )
-    return present(db.session.scalar(rows.limit(1)))
+    return require_found(db.session.scalar(rows.limit(1)))
 
 
 def recusals_of(of: AgendaItem) -> Sequence[Recusal]:
@@ -337,7 +337,9 @@ def next_seat_start(of: BodyMeeting) -> ScalarSelect[datetime]:
     return following.scalar_subquery()
 
 
-def places(of: BodyMeeting, *, that_day: bool = False, now: datetime) -> Sequence[SeatAttendance]:
+def counted_seats(
+    of: BodyMeeting, *, that_day: bool = False, now: datetime
+) -> Sequence[SeatAttendance]:
     """Return the seats that count at a meeting, or counted on `that_day`, the chair first."""
     rows = (
         select(BodySeat, MeetingAttendance, next_seat_start(of))
@@ -356,13 +358,13 @@ def places(of: BodyMeeting, *, that_day: bool = False, now: datetime) -> Sequenc
 
 def seat_holders(of: BodyMeeting, *, now: datetime) -> list[Person]:
     """Return who has a seat at a meeting, and who reads its items by a later one, or will."""
-    seats = [*(place.seat for place in places(of, now=now)), *open_seats(of.body, now=now)]
+    seats = [*(place.seat for place in counted_seats(of, now=now)), *open_seats(of.body, now=now)]
     return list(dict.fromkeys(seat.person for seat in seats))
 
 
 def people_to_call(of: BodyMeeting, *, now: datetime) -> Sequence[Person]:
     """Return who is written to about a meeting: a deputy once their member cannot come, or left."""
-    all_places = places(of, now=now)
+    all_places = counted_seats(of, now=now)
     come = {place.seat.id for place in all_places if place.presence is not Presence.APOLOGIES}
     person_ids = [
         place.seat.person_id
@@ -415,5 +417,5 @@ def open_follow_ups(of: BodyMeeting, *, actor: Actor) -> Sequence[FollowUp]:
 
 def own_place(of: BodyMeeting, *, actor: Actor, now: datetime) -> SeatAttendance | None:
     """Return somebody's own seat at a meeting."""
-    mine = (place for place in places(of, now=now) if place.seat.person_id == actor.id)
+    mine = (place for place in counted_seats(of, now=now) if place.seat.person_id == actor.id)
     return next(mine, None)

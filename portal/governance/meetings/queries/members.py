@@ -17,7 +17,7 @@ from portal.governance.meetings.queries.meetings import (
     people_expected,
     people_who_stepped_out,
 )
-from portal.governance.meetings.queries.meetings import places as people_at
+from portal.governance.meetings.queries.meetings import counted_seats as people_at
 from portal.governance.meetings.rules import Quorum
 from portal.models import (
     Actor,

@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import joinedload, undefer
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.governance.meetings.queries.approval import Approval, read_approval
 from portal.governance.meetings.queries.meetings import (
@@ -93,7 +93,7 @@ def readable_minutes(
 
     Raises Missing before they are sent.
     """
-    minutes, there = present(latest_minutes(meeting)), attendances(meeting)
+    minutes, there = require_found(latest_minutes(meeting)), attendances(meeting)
     members = members_there(meeting, most=most) if names_members(meeting) else None
     return ReadableMinutes(
         minutes=minutes,

@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import Row, Select, func, or_, select, union
 from sqlalchemy.orm import contains_eager, joinedload, selectinload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -144,7 +144,7 @@ def newest_of(body: Body, *, actor: Actor | None) -> Sequence[Resolution]:
 def resolution(id: UUID, *, actor: Actor | None) -> Resolution:
     """Find a resolution that a visitor may read. Raises Missing otherwise."""
     query = Resolution.visible_to(actor).where(Resolution.id == id)
-    return present(db.session.scalar(query.options(joinedload(Resolution.body))))
+    return require_found(db.session.scalar(query.options(joinedload(Resolution.body))))
 
 
 def is_readable(of: Resolution | None, *, actor: Actor) -> bool:
@@ -244,10 +244,12 @@ def follow_up(id: UUID, *, actor: Actor) -> FollowUp:
     rows = select(FollowUp).where(
         FollowUp.resolution_id.in_(readable.with_only_columns(Resolution.id))
     )
-    return present(db.session.scalar(rows.options(joinedload(FollowUp.resolution))))
+    return require_found(db.session.scalar(rows.options(joinedload(FollowUp.resolution))))
 
 
-def replaceable(body_id: UUID, *, until: date = date.max, actor: Actor) -> Sequence[Resolution]:
+def replaceable_resolutions(
+    body_id: UUID, *, until: date = date.max, actor: Actor
+) -> Sequence[Resolution]:
     """Return the resolutions of a body, up to a day, that hold and that a new one may replace."""
     rows = Resolution.visible_to(actor).where(
         Resolution.body_id == body_id, Resolution.decided_on <= until, ~Resolution.is_replaced()

@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import aliased, joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.governance.meetings.audit_actions import ResolutionAction
 from portal.models import (
@@ -42,7 +42,7 @@ def procedure(id: UUID, *, actor: Actor) -> WrittenProcedure:
         joinedload(each)
         for each in (WrittenProcedure.body, WrittenProcedure.resolution, WrittenProcedure.owner)
     ]
-    return present(db.session.scalar(query.options(*whole)))
+    return require_found(db.session.scalar(query.options(*whole)))
 
 
 def same_procedure(values: Mapping[str, object], *, now: datetime) -> WrittenProcedure | None:
@@ -61,7 +61,7 @@ def known_procedure(id: UUID, *, actor: Actor) -> WrittenProcedure:
         joinedload(each)
         for each in (WrittenProcedure.body, WrittenProcedure.resolution, WrittenProcedure.replaces)
     ]
-    return present(db.session.scalar(query.options(*whole)))
+    return require_found(db.session.scalar(query.options(*whole)))
 
 
 def own_departure(of: WrittenProcedure, *, actor: Actor) -> WrittenAnswer | None:
@@ -188,7 +188,7 @@ def departure(id: UUID, person_id: UUID, *, actor: Actor) -> WrittenAnswer:
             BodySeat.person_id == person_id,
         )
     )
-    return present(db.session.scalar(rows.limit(1)))
+    return require_found(db.session.scalar(rows.limit(1)))
 
 
 def people_who_left(of: WrittenProcedure) -> set[UUID]:
@@ -223,7 +223,7 @@ def under_way(*, now: datetime) -> Sequence[UUID]:
     return db.session.scalars(rows.order_by(WrittenProcedure.closes_at).limit(100)).all()
 
 
-def due(*, now: datetime) -> Sequence[UUID]:
+def due_procedures(*, now: datetime) -> Sequence[UUID]:
     """Return the proposals whose time to answer is over."""
     rows = select(WrittenProcedure.id).where(
         WrittenProcedure.state == WrittenState.OPEN, WrittenProcedure.closes_at <= now

@@ -59,7 +59,7 @@ def answer(
 
     `starts_at` is the time that the page showed.
     """
-    if not policy.attends(actor, meeting):
+    if not policy.sits_in_body(actor, meeting):
         raise NotAllowed
     lock(meeting)
     place = queries.own_place(meeting, actor=actor, now=now)
@@ -119,7 +119,7 @@ def save_attendance(
         # A member may have renewed at the door; two that were merged since still count as two.
         meeting.electorate = max(meeting.electorate or 0, count_electorate(meeting))
     align_attendance(meeting, now=now)
-    for place in queries.places(meeting, that_day=True, now=now):
+    for place in queries.counted_seats(meeting, that_day=True, now=now):
         if place.seat.id in presence_by_seat:
             note(meeting, place, presence_by_seat[place.seat.id])
     audit.record(MeetingAction.ATTENDANCE_SAVED, meeting, actor=actor, now=now)

@@ -4,7 +4,7 @@ from datetime import datetime
 
 from portal.extensions import db
 from portal.governance.bodies.rules import first_moment
-from portal.governance.meetings.queries.meetings import places
+from portal.governance.meetings.queries.meetings import counted_seats
 from portal.governance.meetings.queries.minutes import attendances
 from portal.governance.meetings.rules import midnight_after
 from portal.models import BodyMeeting, BodySeat
@@ -13,7 +13,7 @@ from portal.platform import language
 
 def align_attendance(meeting: BodyMeeting, *, now: datetime) -> None:
     """Note everybody with the seat that they had at a meeting, and nobody who had none."""
-    seated = {each.seat.person_id: each for each in places(meeting, that_day=True, now=now)}
+    seated = {each.seat.person_id: each for each in counted_seats(meeting, that_day=True, now=now)}
     noted = {each.seat.id for each in seated.values() if each.attendance}
     for row in attendances(meeting):
         place = seated.get(row.seat.person_id)

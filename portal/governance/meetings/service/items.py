@@ -68,7 +68,7 @@ def add(
     now: datetime,
 ) -> AgendaItem:
     """Put an item on the agenda under a key, with its first paper; sent twice, it is there once."""
-    if not policy.prepares(actor, meeting):
+    if not policy.prepares_business(actor, meeting):
         raise NotAllowed
     lock_agenda(meeting)
     if here := db.session.get(AgendaItem, key):
@@ -186,7 +186,9 @@ def add_paper(item: AgendaItem, paper: Upload | None, *, actor: Actor) -> None:
     """Store a paper with its item."""
     if paper is not None:
         db.session.flush()
-        files.keep(paper, owner_type=AgendaItem.__tablename__, owner_id=item.id, actor=actor)
+        files.store_upload(
+            paper, owner_type=AgendaItem.__tablename__, owner_id=item.id, actor=actor
+        )
 
 
 def remove_paper(item: AgendaItem, paper: StoredFile, *, actor: Actor, now: datetime) -> None:

@@ -8,7 +8,7 @@ from uuid import UUID
 
 from sqlalchemy import Select, and_, delete, exists, select
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
 from portal.governance.bodies.queries.seats import people_to_write_to, select_people
@@ -67,7 +67,7 @@ def writer(
         write = mails.item_edited_letters if name == "edited" else mails.item_dropped_letters
         return partial(write, meeting, item=item, out=out, now=now)
     if news == MINUTES:
-        return partial(to_approve, present(latest_minutes(meeting)))
+        return partial(to_approve, require_found(latest_minutes(meeting)))
     return partial(LETTERS[name], meeting, now=now)
 
 
@@ -128,7 +128,7 @@ def forget_former_holders(meeting: BodyMeeting, *, now: datetime) -> None:
 
     Should they get one again, they are called anew.
     """
-    seated = [place.seat.person_id for place in queries.places(meeting, now=now)]
+    seated = [place.seat.person_id for place in queries.counted_seats(meeting, now=now)]
     if not of_members(meeting):  # its people come without a seat, too
         unseated = [person for person in called_people(meeting) if person.id not in seated]
         mail.queue(*mails.outgoing_letters(meeting, unseated, first=mails.NO_SEAT_NOW, now=now))
@@ -189,7 +189,7 @@ def update_deputies(meeting: BodyMeeting, *, now: datetime) -> None:
 
     So is anybody called whose seat has begun to count since, as by joining its organisation.
     """
-    places = queries.places(meeting, now=now)
+    places = queries.counted_seats(meeting, now=now)
     deputies = [place.seat.person for place in places if place.seat.deputy_of_id]
     called = called_ids(meeting)
     needed = queries.people_to_call(meeting, now=now)

@@ -71,7 +71,7 @@ class MeetingFacts:
 
 def plan(body: Body, facts: MeetingFacts, *, key: UUID, actor: Actor, now: datetime) -> BodyMeeting:
     """Plan a meeting under a key; sent twice, it is planned once. Nobody is written to yet."""
-    if not policy.plans(actor, body):
+    if not policy.plans_meetings(actor, body):
         raise NotAllowed
     lock(body)
     if here := db.session.get(BodyMeeting, key):
@@ -89,7 +89,7 @@ def enter(
     body: Body, facts: MeetingFacts, *, call_note: str, key: UUID, actor: Actor, now: datetime
 ) -> BodyMeeting:
     """Enter a past meeting and how it was called (`call_note`); idempotent by key."""
-    if not policy.plans(actor, body):
+    if not policy.plans_meetings(actor, body):
         raise NotAllowed
     lock(body)
     if here := db.session.get(BodyMeeting, key):
@@ -186,7 +186,7 @@ def correct_entry(
     audit.record(MeetingAction.EDITED, meeting, actor=actor, now=now)
     if moved:
         align_attendance(meeting, now=now)
-        sat_there = [place.seat.id for place in queries.places(meeting, now=now)]
+        sat_there = [place.seat.id for place in queries.counted_seats(meeting, now=now)]
         others = delete(MeetingAttendance).where(MeetingAttendance.meeting_id == meeting.id)
         db.session.execute(others.where(MeetingAttendance.seat_id.not_in(sat_there)))
         meeting.electorate = meeting.electorate and count_electorate(meeting)
@@ -208,7 +208,7 @@ def forget_answers(meeting: BodyMeeting) -> None:
 
 def lock_open(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> None:
     """Lock a meeting for those who prepare it, and refuse when it has begun or is cancelled."""
-    if not policy.prepares(actor, meeting):
+    if not policy.prepares_business(actor, meeting):
         raise NotAllowed
     lock(meeting)
     if reason := why_not_editable(meeting, now=now):

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from sqlalchemy import func, select, update
 
-from portal.core.errors import Refused, present
+from portal.core.errors import Refused, require_found
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.queries.seats import select_people
@@ -15,7 +15,7 @@ from portal.governance.meetings.audit_actions import MeetingAction
 from portal.governance.meetings.mails import minutes as letters
 from portal.governance.meetings.queries import approval
 from portal.governance.meetings.queries import meetings as queries
-from portal.governance.meetings.queries.meetings import places
+from portal.governance.meetings.queries.meetings import counted_seats
 from portal.governance.meetings.queries.members import (
     count_quorum,
     of_members,
@@ -135,7 +135,7 @@ def stepped_out_to_name(meeting: BodyMeeting, *, now: datetime) -> Mapping[UUID,
     if not out or of_members(meeting):
         return out
     came = [row for row in attendances(meeting) if row.was_there]  # the seat may end that day
-    holders = [place.seat.person for place in places(meeting, now=now)]
+    holders = [place.seat.person for place in counted_seats(meeting, now=now)]
     holders += [row.seat.person for row in came]
     seated = {person.merged_into_id or person.id for person in holders}
     return {id: [each for each in people if each.id in seated] for id, people in out.items()}
@@ -145,7 +145,7 @@ def freeze_presence(
     meeting: BodyMeeting, there: Sequence[MeetingAttendance], *, now: datetime
 ) -> dict[str, str]:
     """Return who came and who did not, but for those who answered and had left the body by then."""
-    seated = {place.seat.id for place in places(meeting, now=now)}
+    seated = {place.seat.id for place in counted_seats(meeting, now=now)}
     named = [row for row in there if was_expected(row) and (row.was_there or row.seat_id in seated)]
     return {str(row.seat_id): row.presence.value for row in named}
 
@@ -187,7 +187,7 @@ def forget_answers(meeting: BodyMeeting, there: Sequence[MeetingAttendance]) -> 
 
 def freeze_counts(meeting: BodyMeeting, *, now: datetime) -> None:
     """Store the counts of sent minutes: other statutes or memberships do not change them."""
-    quorum = count_quorum(meeting, queries.places(meeting, now=now))
+    quorum = count_quorum(meeting, queries.counted_seats(meeting, now=now))
     if of_members(meeting):
         freeze_members(meeting)
     meeting.approved_votes_there, meeting.approved_votes_in_all = quorum.there, quorum.of
@@ -365,7 +365,7 @@ def approve(
     `read_number` is the number of the version that was read; a later one is to be read first.
     """
     answers = own_answers(meeting, actor=actor)
-    latest = present(latest_minutes(meeting)).number
+    latest = require_found(latest_minutes(meeting)).number
     if read_number is not None and read_number != latest:
         raise Refused(CORRECTED)
     for row in answers:
@@ -398,7 +398,7 @@ def is_reading_over(minutes: MeetingMinutes, *, waits: bool, now: datetime) -> b
 def close_approval(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> None:
     """Approve the minutes by default after a week, or once they wait for nobody any more."""
     lock(meeting)
-    minutes = present(latest_minutes(meeting))
+    minutes = require_found(latest_minutes(meeting))
     if not is_reading_over(minutes, waits=is_waited_for(meeting, now=now), now=now):
         raise Refused(Sentence(rules.WAIT, {"day": minutes.created_at + rules.SILENCE}))
     if approval.is_disputed(meeting):

@@ -322,7 +322,9 @@ def open_moves(resolution: Resolution, follow_up: FollowUp | None, *, actor: Act
     moves = (
         {move.name for move in FOLLOW_UP.open_to(follow_up, actor=actor)} if follow_up else set()
     )
-    if policy.prepares(actor, resolution) and rules.can_be_entrusted(resolution, follow_up):
+    if policy.prepares_business(actor, resolution) and rules.can_be_entrusted(
+        resolution, follow_up
+    ):
         moves.add("entrust")
     return set() if moves and actor.id in queries.people_who_left(resolution) else moves
 
@@ -343,7 +345,7 @@ def entrust(
     now: datetime,
 ) -> None:
     """Reassign the follow-up of a resolution and set its due date. `version` is 0 without one."""
-    if not policy.prepares(actor, resolution):
+    if not policy.prepares_business(actor, resolution):
         raise NotAllowed
     require_impartial(resolution, actor=actor)
     lock(resolution)

@@ -81,7 +81,7 @@ def propose(
 
     That is what comes under the same key, or is the same in all from the same person.
     """
-    if not policy.plans(actor, body):
+    if not policy.plans_meetings(actor, body):
         raise NotAllowed
     if body.kind is BodyKind.ASSEMBLY:
         raise Refused(VOTE)
@@ -108,7 +108,7 @@ def propose(
         raise Refused(NOBODY)
     if paper is not None:
         kind = WrittenProcedure.__tablename__
-        files.keep(paper, owner_type=kind, owner_id=procedure.id, actor=actor)
+        files.store_upload(paper, owner_type=kind, owner_id=procedure.id, actor=actor)
     audit.record(ResolutionAction.PROPOSED, procedure, actor=actor, now=now)
     ask(procedure, [seat.person for seat in voters], now=now)
     return procedure
@@ -204,7 +204,7 @@ def close(
     result = rules.count_answers(voters, choices, percent=procedure.quorum_percent)
     out = {id for id, choice in choices.items() if choice is WrittenChoice.STEPPED_OUT}
     readers = recipients_among({seat.person_id for seat in voters} - {*out, actor.id})
-    counted = audit.About(details={"seats": [str(seat.id) for seat in voters]})
+    counted = audit.AuditContext(details={"seats": [str(seat.id) for seat in voters]})
     if not result.quorum.is_reached:
         WRITTEN.make("lapse", procedure, actor=actor, now=now)
         audit.record(ResolutionAction.LAPSED, procedure, actor=actor, now=now, about=counted)
@@ -222,7 +222,7 @@ def decide(
     words: ResolutionWords,
     *,
     replaces: Resolution | None,
-    about: audit.About | None = None,
+    about: audit.AuditContext | None = None,
     actor: Actor,
     now: datetime,
 ) -> None:

@@ -35,11 +35,12 @@ def answer_meeting(answer: MeetingAnswer) -> ResponseReturnValue:
 
 
 @bp.route("/boards/meetings/<uuid:id>/attendance", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.meeting, form=AttendanceForm)
+@allows(policy.prepares_business, on=queries.meeting, form=AttendanceForm)
 def meeting_attendance(meeting: BodyMeeting, form: AttendanceForm) -> ResponseReturnValue:
     """Say who came."""
     if not form.accepted:
-        has_begun, office = meeting.starts_at <= request_time(), policy.office(current_actor())
+        has_begun = meeting.starts_at <= request_time()
+        office = policy.membership_staff(current_actor())
         closed = has_begun and MEETING.why_closed("hold", meeting, actor=current_actor())
         page = "governance/meetings/attendance.html"
         return form.page(page, meeting=meeting, begun=has_begun, office=office, closed=closed)
@@ -75,7 +76,7 @@ def step_out(item: AgendaItem, form: StepOutForm) -> ResponseReturnValue:
 
 
 @bp.post("/boards/items/<uuid:id>/people/<uuid:person_id>/back")
-@allows(policy.lets_back, on=queries.recusal)
+@allows(policy.ends_recusal, on=queries.recusal)
 def let_back(recusal: Recusal) -> ResponseReturnValue:
     """Let somebody back into an item."""
     item, person_id = recusal.item, recusal.person_id

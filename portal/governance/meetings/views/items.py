@@ -18,7 +18,7 @@ from portal.web.access import allows, current_actor, request_time
 
 
 @bp.route("/boards/meetings/<uuid:id>/items/new", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.meeting, form=NewItemForm)
+@allows(policy.prepares_business, on=queries.meeting, form=NewItemForm)
 def add_item(meeting: BodyMeeting, form: NewItemForm) -> ResponseReturnValue:
     """Put an item on the agenda."""
     if not form.accepted:

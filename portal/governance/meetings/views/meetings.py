@@ -47,12 +47,12 @@ def meetings(body: Body) -> ResponseReturnValue:
         meetings=queries.meetings(body, request.args.get("mark"), actor=actor),
         written=written[:most],
         more_written=len(written) > most,
-        plans=policy.plans(actor, body),
+        plans=policy.plans_meetings(actor, body),
     )
 
 
 @bp.route("/boards/<slug>/meetings/new", methods=["GET", "POST"])
-@allows(policy.plans, on=queries.body, form=PlanMeetingForm)
+@allows(policy.plans_meetings, on=queries.body, form=PlanMeetingForm)
 def plan_meeting(body: Body, form: PlanMeetingForm) -> ResponseReturnValue:
     """Plan a meeting. Nobody is written to before it is called."""
     if not form.accepted:
@@ -64,7 +64,7 @@ def plan_meeting(body: Body, form: PlanMeetingForm) -> ResponseReturnValue:
 
 
 @bp.route("/boards/<slug>/meetings/held", methods=["GET", "POST"])
-@allows(policy.plans, on=queries.body, form=EnterMeetingForm)
+@allows(policy.plans_meetings, on=queries.body, form=EnterMeetingForm)
 def enter_meeting(body: Body, form: EnterMeetingForm) -> ResponseReturnValue:
     """Enter a meeting that was held without a call from here."""
     if not form.accepted:
@@ -78,7 +78,7 @@ def enter_meeting(body: Body, form: EnterMeetingForm) -> ResponseReturnValue:
 
 
 @bp.route("/boards/meetings/<uuid:id>/held", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.meeting, form=EnterCallForm)
+@allows(policy.prepares_business, on=queries.meeting, form=EnterCallForm)
 def enter_call(meeting: BodyMeeting, form: EnterCallForm) -> ResponseReturnValue:
     """Say that a meeting which was planned here was called elsewhere, and held."""
     if not form.accepted:
@@ -101,7 +101,8 @@ def meeting(meeting: BodyMeeting) -> ResponseReturnValue:
         owed=queries.open_follow_ups(meeting, actor=actor),
         most_owed=queries.MOST_OWED,
         corrections=approval.corrections_to_make(meeting, actor=actor),
-        prepares=policy.prepares(actor, meeting), attends=policy.attends(actor, meeting),
+        prepares=policy.prepares_business(actor, meeting),
+        attends=policy.sits_in_body(actor, meeting),
         reads_meetings=policy.reads_meetings(actor, meeting.body),
         moves={move.name for move in MEETING.open_to(meeting, actor=actor)},
         begun=meeting.starts_at <= now, missed=rules.is_missed(meeting, now=now),
@@ -112,7 +113,7 @@ def meeting(meeting: BodyMeeting) -> ResponseReturnValue:
 
 
 @bp.route("/boards/meetings/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.meeting, form=EditMeetingForm)
+@allows(policy.prepares_business, on=queries.meeting, form=EditMeetingForm)
 def edit_meeting(meeting: BodyMeeting, form: EditMeetingForm) -> ResponseReturnValue:
     """Change when and where a meeting is."""
     if not form.accepted:
@@ -128,7 +129,7 @@ def edit_meeting(meeting: BodyMeeting, form: EditMeetingForm) -> ResponseReturnV
 
 
 @bp.route("/boards/meetings/<uuid:id>/call", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.meeting, form=CallForm)
+@allows(policy.prepares_business, on=queries.meeting, form=CallForm)
 def call_meeting(meeting: BodyMeeting, form: CallForm) -> ResponseReturnValue:
     """Call a meeting, at short notice only with a reason."""
     now = request_time()
@@ -145,7 +146,7 @@ def call_meeting(meeting: BodyMeeting, form: CallForm) -> ResponseReturnValue:
 
 
 @bp.route("/boards/meetings/<uuid:id>/cancel", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.meeting, form=CancelForm)
+@allows(policy.prepares_business, on=queries.meeting, form=CancelForm)
 def cancel_meeting(meeting: BodyMeeting, form: CancelForm) -> ResponseReturnValue:
     """Cancel a meeting, or say that it did not take place."""
     now = request_time()

@@ -82,7 +82,7 @@ def flash_resolved(resolution: Resolution) -> None:
 
 
 @bp.post("/boards/meetings/<uuid:id>/minutes/send")
-@allows(policy.prepares, on=meeting_queries.meeting)
+@allows(policy.prepares_business, on=meeting_queries.meeting)
 def send_minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     """Send the minutes to those who were there."""
     now = request_time()
@@ -106,10 +106,10 @@ def minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     waiting = service.pending_approvers(meeting, there, now=now) if minuted else ()
     came = [row for row in there if row.seat.person_id == actor.id and row.was_there]
     may_approve = any(map(rules.can_still_approve, came)) or members.approves
-    answers, waits = minuted and policy.approves(actor, meeting), bool(waiting or members.waiting)
+    answers = minuted and policy.approves_minutes(actor, meeting)
+    waits = bool(waiting or members.waiting)
     return render_template(
-        "governance/meetings/minutes.html",
-        meeting=meeting, read=read, members=members,
+        "governance/meetings/minutes.html", meeting=meeting, read=read, members=members,
         waiting=[row.seat.person for row in waiting],
         corrections=corrections(there, members.disputing, read, actor=actor),
         approves=may_approve and answers,
@@ -145,7 +145,7 @@ def corrections(
     for their own organisation.
     """
     whole = not any(item.hidden for item in read.items)
-    reads = whole and policy.prepares(actor, read.minutes.meeting)
+    reads = whole and policy.prepares_business(actor, read.minutes.meeting)
     corrections = [
         (row.correction, row.seat.person.name)
         for row in there
@@ -172,19 +172,19 @@ def minutes_document(meeting: BodyMeeting) -> ResponseReturnValue:
 
 
 @bp.post("/boards/meetings/<uuid:id>/minutes/approve")
-@allows(policy.approves, on=meeting_queries.meeting)
+@allows(policy.approves_minutes, on=meeting_queries.meeting)
 def approve_minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     """Approve the minutes as somebody who was there."""
     read_number = request.form.get("number", type=int)
     service.approve(meeting, read_number=read_number, actor=current_actor(), now=request_time())
     flash(_("Thank you. You have approved the minutes."), "good")
-    if not policy.attends(current_actor(), meeting):
+    if not policy.sits_in_body(current_actor(), meeting):
         return redirect(url_for("site.desk"))  # approved minutes are for those who sit there
     return redirect(url_for("governance.minutes", id=meeting.id))
 
 
 @bp.route("/boards/meetings/<uuid:id>/minutes/correction", methods=["GET", "POST"])
-@allows(policy.approves, on=meeting_queries.meeting, form=CorrectionForm)
+@allows(policy.approves_minutes, on=meeting_queries.meeting, form=CorrectionForm)
 def ask_correction(meeting: BodyMeeting, form: CorrectionForm) -> ResponseReturnValue:
     """Ask for a correction as somebody who was there."""
     if not form.accepted:
@@ -196,7 +196,7 @@ def ask_correction(meeting: BodyMeeting, form: CorrectionForm) -> ResponseReturn
 
 
 @bp.post("/boards/meetings/<uuid:id>/minutes/settle", endpoint="settle_minutes")
-@allows(policy.prepares, on=meeting_queries.meeting)
+@allows(policy.prepares_business, on=meeting_queries.meeting)
 def finalise_minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     """Approve the minutes by default, after the time for objections."""
     service.close_approval(meeting, actor=current_actor(), now=request_time())
@@ -205,7 +205,7 @@ def finalise_minutes(meeting: BodyMeeting) -> ResponseReturnValue:
 
 
 @bp.post("/boards/meetings/<uuid:id>/minutes/reopen")
-@allows(policy.prepares, on=meeting_queries.meeting)
+@allows(policy.prepares_business, on=meeting_queries.meeting)
 def reopen_minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     """Open the minutes to be corrected."""
     service.reopen(meeting, actor=current_actor(), now=request_time())

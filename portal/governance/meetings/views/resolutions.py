@@ -106,7 +106,7 @@ def redirect_to_resolution(follow_up: FollowUp) -> ResponseReturnValue:
 
 
 @bp.route("/resolutions/<uuid:id>/owner", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.resolution, form=OwnerForm)
+@allows(policy.prepares_business, on=queries.resolution, form=OwnerForm)
 def entrust_resolution(resolution: Resolution, form: OwnerForm) -> ResponseReturnValue:
     """Choose who sees to a resolution."""
     if not form.accepted:
@@ -121,7 +121,7 @@ def entrust_resolution(resolution: Resolution, form: OwnerForm) -> ResponseRetur
 
 
 @bp.route("/resolutions/<uuid:id>/done", methods=["GET", "POST"])
-@allows(policy.sees_to, on=queries.follow_up, form=FinishForm)
+@allows(policy.handles_follow_up, on=queries.follow_up, form=FinishForm)
 def finish_follow_up(follow_up: FollowUp, form: FinishForm) -> ResponseReturnValue:
     """Say that what a resolution asks for is done."""
     if not form.accepted:
@@ -135,7 +135,7 @@ def finish_follow_up(follow_up: FollowUp, form: FinishForm) -> ResponseReturnVal
 
 
 @bp.post("/resolutions/<uuid:id>/drop")
-@allows(policy.drops, on=queries.follow_up)
+@allows(policy.drops_follow_up, on=queries.follow_up)
 def drop_follow_up(follow_up: FollowUp) -> ResponseReturnValue:
     """Say that nobody has to do it any more."""
     service.drop(follow_up, actor=current_actor(), now=request_time())
@@ -144,7 +144,7 @@ def drop_follow_up(follow_up: FollowUp) -> ResponseReturnValue:
 
 
 @bp.post("/resolutions/<uuid:id>/reopen")
-@allows(policy.sees_to, on=queries.follow_up)
+@allows(policy.handles_follow_up, on=queries.follow_up)
 def reopen_follow_up(follow_up: FollowUp) -> ResponseReturnValue:
     """Say that it is to be done after all."""
     service.reopen(follow_up, actor=current_actor(), now=request_time())

@@ -32,7 +32,7 @@ def takes_answers(procedure: WrittenProcedure) -> bool:
 
 
 @bp.route("/boards/<slug>/written/new", methods=["GET", "POST"])
-@allows(policy.plans, on=meeting_queries.body, form=ProposalForm)
+@allows(policy.plans_meetings, on=meeting_queries.body, form=ProposalForm)
 def propose_in_writing(body: Body, form: ProposalForm) -> ResponseReturnValue:
     """Send a proposal to everybody with a vote."""
     if not form.accepted:
@@ -71,13 +71,13 @@ def procedure(procedure: WrittenProcedure) -> ResponseReturnValue:
         is_open=is_open,
         form=AnswerForm.about(procedure) if has_vote and is_open else None,
         needs_factor=lacks_factor(actor),
-        prepares=policy.prepares(actor, procedure),
+        prepares=policy.prepares_business(actor, procedure),
         countable=not is_open or all(seat.person_id in answers for seat in voters),
     )
 
 
 @bp.route("/boards/written/<uuid:id>/answer", methods=["GET", "POST"])
-@allows(policy.attends, on=queries.known_procedure, form=AnswerForm, fresh=True)
+@allows(policy.sits_in_body, on=queries.known_procedure, form=AnswerForm, fresh=True)
 def answer_in_writing(procedure: WrittenProcedure, form: AnswerForm) -> ResponseReturnValue:
     """Answer a proposal, or step out of it. Who stepped out answers no more."""
     actor = current_actor()
@@ -99,7 +99,7 @@ def answer_in_writing(procedure: WrittenProcedure, form: AnswerForm) -> Response
 
 
 @bp.post("/boards/written/<uuid:id>/people/<uuid:person_id>/back")
-@allows(policy.lets_back_in_writing, on=queries.departure)
+@allows(policy.ends_recusal_in_writing, on=queries.departure)
 def let_back_in_writing(recusal: WrittenAnswer) -> ResponseReturnValue:
     """Let somebody who stepped out of a proposal answer it after all."""
     procedure = recusal.procedure
@@ -109,7 +109,7 @@ def let_back_in_writing(recusal: WrittenAnswer) -> ResponseReturnValue:
 
 
 @bp.post("/boards/written/<uuid:id>/close")
-@allows(policy.prepares, on=queries.procedure, form=ReplacedForm)
+@allows(policy.prepares_business, on=queries.procedure, form=ReplacedForm)
 def close_procedure(procedure: WrittenProcedure, form: ReplacedForm) -> ResponseReturnValue:
     """Count the answers, and ask what is replaced where that has changed."""
     if not form.accepted:
@@ -127,7 +127,7 @@ def close_procedure(procedure: WrittenProcedure, form: ReplacedForm) -> Response
 
 
 @bp.route("/boards/written/<uuid:id>/cancel", methods=["GET", "POST"])
-@allows(policy.prepares, on=queries.procedure, form=CancelForm)
+@allows(policy.prepares_business, on=queries.procedure, form=CancelForm)
 def cancel_procedure(procedure: WrittenProcedure, form: CancelForm) -> ResponseReturnValue:
     """Take a proposal back."""
     if not form.accepted:

@@ -12,7 +12,7 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Optional, ValidationError
 from wtforms.widgets import CheckboxInput, ListWidget
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.core.wording import Bilingual
 from portal.governance.strategy.forms.texts import LINE, TextsForm
 from portal.governance.strategy.queries import consultations as queries
@@ -39,16 +39,16 @@ from portal.platform.auth.who import current_actor
 from portal.platform.language import in_order, localized_text
 from portal.web.forms.choices import as_optional_id
 from portal.web.forms.fields import (
-    Between,
     DayField,
+    InRange,
     MaxLength,
     NewKey,
     OneLanguage,
     Prose,
-    Trimmed,
+    TrimmedField,
     WholeField,
 )
-from portal.web.forms.form import Edited, EditedVersion, Form
+from portal.web.forms.form import EditedVersion, Form, VersionedForm
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.words import WordField, choices
 
@@ -125,18 +125,18 @@ class NewConsultationForm(ConsultationForm):
     key = NewKey()
 
 
-class EditConsultationForm(Edited, ConsultationForm):
+class EditConsultationForm(VersionedForm, ConsultationForm):
     """Edit an existing consultation."""
 
 
 class QuestionForm(Form):
     """One thing to ask, and how it is answered."""
 
-    label_en = Trimmed(
+    label_en = TrimmedField(
         _("Question in English"),
         validators=[OneLanguage(_("Write the question, in English or in Norwegian.")), LINE],
     )
-    label_nb = Trimmed(_("Question in Norwegian"), validators=[LINE])
+    label_nb = TrimmedField(_("Question in Norwegian"), validators=[LINE])
     kind = SelectField(
         _("How it is answered"),
         description=_("A rating is a number from 1, the lowest, to 5, the highest."),
@@ -165,7 +165,7 @@ class QuestionForm(Form):
         description=_("1 comes first."),
         validators=[
             InputRequired(_("Write a number from 1 to 999.")),
-            Between(1, 999),
+            InRange(1, 999),
         ],
     )
 
@@ -231,7 +231,7 @@ class NewQuestionForm(QuestionForm):
         return form
 
 
-class EditQuestionForm(Edited, QuestionForm):
+class EditQuestionForm(VersionedForm, QuestionForm):
     """Edit an existing question."""
 
     @classmethod
@@ -288,7 +288,7 @@ class VerdictForm(ReasonInBothLanguages):
         key = into_key(thought)
         if key in {choice.value for choice in self.into.choices}:
             return
-        aim = present(thought.action.aim if thought.action else thought.aim)
+        aim = require_found(thought.action.aim if thought.action else thought.aim)
         version = gettext("Version %(number)s", number=aim.strategy.number)
         title = localized_text(thought.action or aim, "title")
         self.into.choices.append(SelectChoice(key, f"{version}: {title}"))

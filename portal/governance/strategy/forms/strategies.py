@@ -45,18 +45,18 @@ from portal.platform.language import localized_text
 from portal.web.forms.choices import as_optional_id, keep_choice
 from portal.web.forms.fields import (
     SIGNED_NUMBER,
-    Between,
     DayField,
     FormKey,
+    InRange,
     MarkedText,
     MaxLength,
     NewKey,
     OneLanguage,
     Prose,
-    Trimmed,
+    TrimmedField,
     WholeField,
 )
-from portal.web.forms.form import BlankForm, Edited, Form, SeenFingerprint
+from portal.web.forms.form import BlankForm, Form, SeenFingerprint, VersionedForm
 from portal.web.forms.words import WordField, choices
 
 YEAR = [
@@ -107,7 +107,7 @@ class NewStrategyForm(StrategyForm):
     key = NewKey()
 
 
-class EditStrategyForm(Edited, StrategyForm):
+class EditStrategyForm(VersionedForm, StrategyForm):
     """Edit an existing version."""
 
 
@@ -119,7 +119,7 @@ class AimForm(TextsForm):
         description=_("1 comes first."),
         validators=[
             InputRequired(_("Write a number from 1 to 999.")),
-            Between(1, 999),
+            InRange(1, 999),
         ],
     )
 
@@ -139,7 +139,7 @@ class NewAimForm(AimForm):
         return cls(position=len(strategy.aims) + 1)
 
 
-class EditAimForm(Edited, AimForm):
+class EditAimForm(VersionedForm, AimForm):
     """Edit an existing aim."""
 
 
@@ -153,13 +153,13 @@ class ActionForm(AimForm):
     )
     body_id = SelectField(_("Which body drives it"), coerce=as_optional_id, validators=[Optional()])
     due_on = DayField(_("Until when"), validators=[Optional()])
-    measure_en = Trimmed(
+    measure_en = TrimmedField(
         _("What is counted, in English"),
         description=_("For example: Members in a project, in percent. Leave it and the figures"
                       " empty if nothing can be counted."),
         validators=[LINE],
     )  # fmt: skip
-    measure_nb = Trimmed(_("What is counted, in Norwegian"), validators=[LINE])
+    measure_nb = TrimmedField(_("What is counted, in Norwegian"), validators=[LINE])
     start = Hundredths(_("Figure at the start"), render_kw=SIGNED_NUMBER)
     target = Hundredths(_("Target"), render_kw=SIGNED_NUMBER)
     strategy: Strategy
@@ -186,7 +186,7 @@ class ActionForm(AimForm):
                         " strategy.", first=first, last=last)
             )  # fmt: skip
 
-    def validate_measure_en(self, _field: Trimmed) -> None:
+    def validate_measure_en(self, _field: TrimmedField) -> None:
         """Require a measure where there are figures."""
         figures = self.start.data is not None or self.target.data is not None
         if figures and not (self.measure_en.data or self.measure_nb.data):
@@ -233,7 +233,7 @@ class NewActionForm(ActionForm):
         return form
 
 
-class EditActionForm(Edited, ActionForm):
+class EditActionForm(VersionedForm, ActionForm):
     """Edit an existing action."""
 
     @classmethod
@@ -423,5 +423,5 @@ class NewReviewForm(ReviewForm):
         return cls(year=queries.year_to_review(now=request_time()))
 
 
-class EditReviewForm(Edited, ReviewForm):
+class EditReviewForm(VersionedForm, ReviewForm):
     """Edit an existing review."""

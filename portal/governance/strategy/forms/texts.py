@@ -16,7 +16,7 @@ from portal.web.forms.fields import (
     MarkedText,
     MaxLength,
     OneLanguage,
-    Trimmed,
+    TrimmedField,
 )
 from portal.web.forms.form import Form
 
@@ -32,11 +32,11 @@ THREE_DECIMALS = re.compile(r"-?[0-9]{1,3},[0-9]{3}")
 class TextsForm(Form):
     """What something is called and what it says, in one language or both."""
 
-    title_en = Trimmed(
+    title_en = TrimmedField(
         _("Title in English"),
         validators=[OneLanguage(_("Write a title, in English or in Norwegian.")), LINE],
     )
-    title_nb = Trimmed(_("Title in Norwegian"), validators=[LINE])
+    title_nb = TrimmedField(_("Title in Norwegian"), validators=[LINE])
     text_en = MarkedText(_("Text in English"), description=MARKS, validators=[TEXT])
     text_nb = MarkedText(_("Text in Norwegian"), description=MARKS, validators=[TEXT])
 
@@ -47,7 +47,7 @@ class TextsForm(Form):
         }
 
 
-class Hundredths(DisplayValue, Trimmed):
+class Hundredths(DisplayValue, TrimmedField):
     """A figure with at most two decimals, kept in hundredths; `percent` when a “%” was typed."""
 
     data: Any

@@ -9,7 +9,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Select, exists, func, or_, select
 from sqlalchemy.orm import contains_eager, joinedload, selectinload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.governance.strategy import rules
 from portal.governance.strategy.audit_actions import ConsultationAuditAction
@@ -57,13 +57,15 @@ def consultation(id: UUID, *, actor: Actor | None) -> Consultation:
     """Find a consultation that this visitor may read."""
     query = Consultation.visible_to(actor).where(Consultation.id == id)
     loaded = query.options(selectinload(Consultation.questions), selectinload(Consultation.bodies))
-    return present(db.session.scalar(loaded))
+    return require_found(db.session.scalar(loaded))
 
 
 def question(id: UUID, *, actor: Actor) -> ConsultationQuestion:
     """Find a question of a consultation that somebody may read."""
     query = ConsultationQuestion.visible_to(actor).where(ConsultationQuestion.id == id)
-    return present(db.session.scalar(query.options(joinedload(ConsultationQuestion.consultation))))
+    return require_found(
+        db.session.scalar(query.options(joinedload(ConsultationQuestion.consultation)))
+    )
 
 
 def with_names(responses: Select[ConsultationResponse]) -> Select[ConsultationResponse]:
@@ -82,7 +84,7 @@ def response(id: UUID, *, actor: Actor) -> ConsultationResponse:
         joinedload(ConsultationResponse.consultation).selectinload(Consultation.questions),
         selectinload(ConsultationResponse.answers),
     )
-    own_response: ConsultationResponse = present(db.session.scalar(loaded))
+    own_response: ConsultationResponse = require_found(db.session.scalar(loaded))
     return own_response
 
 
@@ -200,7 +202,7 @@ def notified_responses(strategy: Strategy) -> Sequence[ConsultationResponse]:
 def any_response(id: UUID) -> ConsultationResponse:
     """Return a response for a job, locked so that each letter is sent once."""
     query = select(ConsultationResponse).where(ConsultationResponse.id == id)
-    return present(db.session.scalar(query.with_for_update()))
+    return require_found(db.session.scalar(query.with_for_update()))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -353,7 +355,7 @@ def thought(id: UUID, *, actor: Actor | None) -> ConsultationAnswer:
             into.options(strategy.joinedload(Resolution.body)),
         )
     )
-    return present(db.session.scalar(query))
+    return require_found(db.session.scalar(query))
 
 
 def reviews_since(

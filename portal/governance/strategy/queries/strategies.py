@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Select, exists, extract, func, or_, select, true
 from sqlalchemy.orm import aliased, joinedload, selectinload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.governance.strategy import rules
 from portal.models import (
@@ -90,7 +90,7 @@ def has_review(strategy: Strategy) -> bool:
 def strategy(id: UUID, *, actor: Actor | None) -> Strategy:
     """Find a version that this visitor may read."""
     query = Strategy.visible_to(actor).where(Strategy.id == id)
-    return present(db.session.scalar(with_content(query)))
+    return require_found(db.session.scalar(with_content(query)))
 
 
 def strategies(*, actor: Actor | None) -> Sequence[Strategy]:
@@ -108,7 +108,7 @@ def draft_to_read(*, actor: Actor | None) -> Strategy | None:
 def aim(id: UUID, *, actor: Actor) -> StrategyAim:
     """Find an aim of a version that somebody may read."""
     query = StrategyAim.visible_to(actor).where(StrategyAim.id == id)
-    return present(db.session.scalar(query.options(joinedload(StrategyAim.strategy))))
+    return require_found(db.session.scalar(query.options(joinedload(StrategyAim.strategy))))
 
 
 def action(id: UUID, *, actor: Actor | None) -> StrategyAction:
@@ -122,7 +122,7 @@ def action(id: UUID, *, actor: Actor | None) -> StrategyAction:
             joinedload(StrategyAction.aim).joinedload(StrategyAim.strategy),
         )
     )
-    return present(db.session.scalar(query))
+    return require_found(db.session.scalar(query))
 
 
 def latest_copy(of: StrategyAction) -> StrategyAction:
@@ -168,7 +168,7 @@ def visible_bodies(actions: Collection[StrategyAction], *, actor: Actor | None) 
 def review(id: UUID, *, actor: Actor) -> StrategyReview:
     """Find the review of a year."""
     query = StrategyReview.visible_to(actor).where(StrategyReview.id == id)
-    return present(db.session.scalar(query))
+    return require_found(db.session.scalar(query))
 
 
 def reviews(*, actor: Actor | None) -> Sequence[StrategyReview]:
@@ -203,7 +203,7 @@ def counts_for(strategy: Strategy, reading: type[StrategyReading]) -> ColumnElem
     if strategy.state is not StrategyState.REPLACED:
         return true()
     month = extract("year", reading.read_on) * 100 + extract("month", reading.read_on)
-    adopted_on = present(strategy.resolution).decided_on
+    adopted_on = require_found(strategy.resolution).decided_on
     going_on = later_copies(reading, since=adopted_on).where(
         Strategy.first_year > strategy.first_year,
         reading.read_on > Resolution.decided_on,
@@ -227,7 +227,7 @@ def is_readable(
         return ~closed.where(history_id == reading.action_id).correlate(reading).exists()
     if strategy.state is not StrategyState.REPLACED:
         return true()
-    adopted_on = present(strategy.resolution).decided_on
+    adopted_on = require_found(strategy.resolution).decided_on
     closed = later_copies(reading, since=adopted_on).where(
         Strategy.id.not_in(visible), cluster.day_of(reading.created_at) >= Resolution.decided_on
     )

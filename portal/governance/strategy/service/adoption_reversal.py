@@ -19,7 +19,7 @@ from portal.governance.strategy.service.strategies import (
 from portal.governance.strategy.workflow import STRATEGY
 from portal.models import Actor, Strategy, StrategyState
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.locks import lock
 
 REVIEWED = Sentence(
@@ -41,10 +41,10 @@ def take_back_adoption(strategy: Strategy, reason: str, *, actor: Actor, now: da
     step = STRATEGY.undo("adopt", strategy, StrategyState.DRAFT.value, actor=actor)
     strategy.resolution = None
     db.session.add(snapshot)
-    about = About(step=step, note=reason)
+    about = AuditContext(step=step, note=reason)
     audit.record(StrategyAuditAction.MISTAKEN, strategy, actor=actor, now=now, about=about)
     if former := queries.last_replaced():
-        again = About(step=STRATEGY.undo("replace", former, "adopted", actor=actor))
+        again = AuditContext(step=STRATEGY.undo("replace", former, "adopted", actor=actor))
         audit.record(StrategyAuditAction.RESTORED, former, actor=actor, now=now, about=again)
         notify_new_owners(strategy, former, actor=actor, now=now)
     for response in notified_responses(strategy):

@@ -29,7 +29,7 @@ from portal.models import (
     ThoughtOutcome,
 )
 from portal.platform import audit, jobs
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.language import in_order
 from portal.platform.locks import lock
 from portal.platform.versions import bump_version, require_version
@@ -322,14 +322,14 @@ def publish(
     if rules.is_open(consultation, now=now):
         responses.add_responses(consultation, now=now)
         jobs.enqueue(responses.INVITE)
-    about = About(step=step)
+    about = AuditContext(step=step)
     audit.record(ConsultationAuditAction.PUBLISHED, consultation, actor=actor, now=now, about=about)
 
 
 def call_back(consultation: Consultation, *, actor: Actor, now: datetime) -> None:
     """Take back a consultation that has not opened."""
     step = CONSULTATION.make("call_back", consultation, actor=actor, now=now)
-    about = About(step=step)
+    about = AuditContext(step=step)
     audit.record(
         ConsultationAuditAction.CALLED_BACK, consultation, actor=actor, now=now, about=about
     )
@@ -355,7 +355,7 @@ def answer_thoughts(
         thought.outcome = verdict.outcome
         thought.aim_id, thought.action_id = verdict.aim_id, verdict.action_id
         thought.save_reason(verdict.reason)
-    about = About(details=count_details(len(thoughts)))
+    about = AuditContext(details=count_details(len(thoughts)))
     audit.record(ConsultationAuditAction.HANDLED, consultation, actor=actor, now=now, about=about)
 
 
@@ -402,6 +402,6 @@ def publish_answers(
     if seen and seen != queries.outcomes_fingerprint(consultation, actor=actor):
         raise Refused(REWORDED)
     store_tallies(consultation)
-    about = About(step=step)
+    about = AuditContext(step=step)
     audit.record(ConsultationAuditAction.ANSWERED, consultation, actor=actor, now=now, about=about)
     jobs.enqueue(TELL, {"consultation": str(consultation.id)}, key=f"{TELL}:{consultation.id}")

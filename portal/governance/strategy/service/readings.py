@@ -12,13 +12,15 @@ from portal.governance.strategy.audit_actions import StrategyAuditAction
 from portal.governance.strategy.queries import strategies as queries
 from portal.models import Actor, StrategyAction, StrategyReading
 from portal.platform import audit
-from portal.platform.audit import About
-from portal.platform.repeats import is_repeat
+from portal.platform.audit import AuditContext
+from portal.platform.double_submits import is_repeat
 
 
 def may_update(action: StrategyAction, *, actor: Actor) -> bool:
     """Tell whether somebody updates an action, in its latest version too: they share figures."""
-    return policy.updates(actor, action) and policy.updates(actor, queries.latest_copy(action))
+    return policy.updates_action(actor, action) and policy.updates_action(
+        actor, queries.latest_copy(action)
+    )
 
 
 def require_updater(action: StrategyAction, *, actor: Actor) -> None:
@@ -54,5 +56,5 @@ def remove_readings(action: StrategyAction, day: date, *, actor: Actor, now: dat
     if readings := db.session.scalars(of_day.with_for_update()).all():
         for reading in readings:
             db.session.delete(reading)
-        about = About(details={"day": day.isoformat()})
+        about = AuditContext(details={"day": day.isoformat()})
         audit.record(StrategyAuditAction.UPDATE_REMOVED, action, actor=actor, now=now, about=about)

@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import and_, func, select, update
 from sqlalchemy.orm import selectinload
 
-from portal.core.errors import Mistake, Refused, present
+from portal.core.errors import Mistake, Refused, require_found
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.queries.electorate import is_member
@@ -30,7 +30,7 @@ from portal.models.governance.consultations import keeps_seat
 from portal.models.members.addresses import is_reachable
 from portal.models.members.people import is_asked
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.auth.who import actor_of
 from portal.platform.database import insert
 from portal.platform.locks import lock
@@ -116,7 +116,7 @@ def answer(
     if send or response.sent_at:
         response.sent_at = now
     action = ConsultationAuditAction.SENT if response.sent_at else ConsultationAuditAction.DRAFTED
-    about = About(organisation_id=response.organisation_id)
+    about = AuditContext(organisation_id=response.organisation_id)
     audit.record(action, response, actor=actor, now=now, about=about)
 
 
@@ -129,7 +129,7 @@ def take_back(response: ConsultationResponse, *, actor: Actor, now: datetime) ->
         raise Refused(SEAT_OVER)
     if response.sent_at:
         response.sent_at = None
-        about = About(organisation_id=response.organisation_id)
+        about = AuditContext(organisation_id=response.organisation_id)
         audit.record(ConsultationAuditAction.UNSENT, response, actor=actor, now=now, about=about)
 
 
@@ -152,7 +152,7 @@ def remove_name(response: ConsultationResponse, *, actor: Actor, now: datetime) 
     lock_response(response)
     if response.named:
         response.named = False
-        about = About(organisation_id=response.organisation_id)
+        about = AuditContext(organisation_id=response.organisation_id)
         audit.record(ConsultationAuditAction.UNNAMED, response, actor=actor, now=now, about=about)
 
 
@@ -162,13 +162,15 @@ def withdraw_thought(
     """Delete the words of a thought and what was said of it, also after the last day."""
     lock(response.consultation, shared=True)
     lock_response(response)
-    thought = present(next((each for each in response.answers if each.id == thought_id), None))
+    thought = require_found(
+        next((each for each in response.answers if each.id == thought_id), None)
+    )
     if not thought.text:
         return
     thought.text = thought.reason_en = thought.reason_nb = ""
     thought.outcome = thought.aim_id = thought.action_id = None
     bump_version(response)  # or a form that is still open would bring the words back
-    about = About(organisation_id=response.organisation_id)
+    about = AuditContext(organisation_id=response.organisation_id)
     audit.record(ConsultationAuditAction.WITHDRAWN, response, actor=actor, now=now, about=about)
 
 

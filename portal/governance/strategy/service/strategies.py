@@ -38,7 +38,7 @@ from portal.models import (
     StrategyState,
 )
 from portal.platform import audit, cluster, language, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.web.paragraphs import plain_text
@@ -298,14 +298,14 @@ def propose(strategy: Strategy, *, actor: Actor, now: datetime) -> None:
     require_aims(strategy)
     step = STRATEGY.make("propose", strategy, actor=actor, now=now)
     audit.record(
-        StrategyAuditAction.PROPOSED, strategy, actor=actor, now=now, about=About(step=step)
+        StrategyAuditAction.PROPOSED, strategy, actor=actor, now=now, about=AuditContext(step=step)
     )
 
 
 def take_back(strategy: Strategy, *, actor: Actor, now: datetime) -> None:
     """Withdraw a proposed draft, so that only staff see it."""
     step = STRATEGY.make("take_back", strategy, actor=actor, now=now)
-    about = About(step=step)
+    about = AuditContext(step=step)
     audit.record(StrategyAuditAction.TAKEN_BACK, strategy, actor=actor, now=now, about=about)
 
 
@@ -337,12 +337,12 @@ def adopt(
         raise Mistake("resolution_id", NOT_ABOUT_IT)
     if strategy.state is StrategyState.ADOPTED:
         strategy.resolution = resolution
-        about = About(details={"title": resolution.number})
+        about = AuditContext(details={"title": resolution.number})
         audit.record(StrategyAuditAction.ADOPTED, strategy, actor=actor, now=now, about=about)
         return
     before = queries.strategy_in_force(actor=actor)
     if before:
-        replaced = About(step=STRATEGY.make("replace", before, actor=actor, now=now))
+        replaced = AuditContext(step=STRATEGY.make("replace", before, actor=actor, now=now))
         audit.record(StrategyAuditAction.REPLACED, before, actor=actor, now=now, about=replaced)
     put_in_force(strategy, resolution, actor=actor, now=now)
     if before:
@@ -404,7 +404,7 @@ def put_in_force(
     """Let a version be the strategy."""
     step = STRATEGY.make("adopt", strategy, actor=actor, now=now)
     strategy.resolution = resolution
-    about = About(step=step, details={"title": resolution.number})
+    about = AuditContext(step=step, details={"title": resolution.number})
     audit.record(StrategyAuditAction.ADOPTED, strategy, actor=actor, now=now, about=about)
 
 

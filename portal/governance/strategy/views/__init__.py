@@ -8,4 +8,4 @@ from portal.governance.strategy.views import (
     thoughts,
 )
 
-__all__ = ["responses", "consultations", "strategies", "strategy_parts", "thoughts"]
+__all__ = ["consultations", "responses", "strategies", "strategy_parts", "thoughts"]

@@ -45,7 +45,7 @@ def consultations() -> ResponseReturnValue:
         consultations=page,
         own=queries.own_responses(page.rows, actor=actor),
         phase_of=lambda row: rules.phase(row, now=now),
-        writes=actor is not None and policy.office(actor),
+        writes=actor is not None and policy.membership_staff(actor),
     )
 
 
@@ -55,7 +55,7 @@ def consultation(consultation: Consultation) -> ResponseReturnValue:
     """Show what is asked; when it is closed, what came in and what it led to."""
     actor, phase = find_actor_if_known(), rules.phase(consultation, now=request_time())
     over = phase in {ConsultationPhase.CLOSED, ConsultationPhase.ANSWERED}
-    writes = actor is not None and policy.office(actor)
+    writes = actor is not None and policy.membership_staff(actor)
     answers = writes and phase is ConsultationPhase.CLOSED
     moves = {move.name for move in CONSULTATION.open_to(consultation, actor=actor)} if actor else ()
     will_write = "publish" in moves and consultation.asks_members
@@ -75,7 +75,7 @@ def consultation(consultation: Consultation) -> ResponseReturnValue:
 
 
 @bp.route("/consultations/new", methods=["GET", "POST"])
-@signed_in(may=policy.office, form=NewConsultationForm)
+@signed_in(may=policy.membership_staff, form=NewConsultationForm)
 def make_consultation(form: NewConsultationForm) -> ResponseReturnValue:
     """Draft a consultation."""
     if not form.accepted:
@@ -89,7 +89,7 @@ def make_consultation(form: NewConsultationForm) -> ResponseReturnValue:
 
 
 @bp.route("/consultations/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.consults, on=queries.consultation, form=EditConsultationForm)
+@allows(policy.manages_consultation, on=queries.consultation, form=EditConsultationForm)
 def edit_consultation(
     consultation: Consultation, form: EditConsultationForm
 ) -> ResponseReturnValue:
@@ -110,7 +110,7 @@ def edit_consultation(
 
 
 @bp.route("/consultations/<uuid:id>/questions/new", methods=["GET", "POST"])
-@allows(policy.consults, on=queries.consultation, form=NewQuestionForm)
+@allows(policy.manages_consultation, on=queries.consultation, form=NewQuestionForm)
 def add_consultation_question(
     consultation: Consultation, form: NewQuestionForm
 ) -> ResponseReturnValue:
@@ -127,7 +127,7 @@ def add_consultation_question(
 
 
 @bp.route("/consultations/questions/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.consults, on=queries.question, form=EditQuestionForm)
+@allows(policy.manages_consultation, on=queries.question, form=EditQuestionForm)
 def edit_consultation_question(
     question: ConsultationQuestion, form: EditQuestionForm
 ) -> ResponseReturnValue:
@@ -145,7 +145,7 @@ def edit_consultation_question(
 
 
 @bp.post("/consultations/questions/<uuid:id>/remove")
-@allows(policy.consults, on=queries.question)
+@allows(policy.manages_consultation, on=queries.question)
 def remove_consultation_question(question: ConsultationQuestion) -> ResponseReturnValue:
     """Leave a question out."""
     consultation = question.consultation
@@ -155,7 +155,7 @@ def remove_consultation_question(question: ConsultationQuestion) -> ResponseRetu
 
 
 @bp.post("/consultations/<uuid:id>/discard")
-@allows(policy.consults, on=queries.consultation)
+@allows(policy.manages_consultation, on=queries.consultation)
 def discard_consultation(consultation: Consultation) -> ResponseReturnValue:
     """Throw a draft away."""
     service.discard_consultation(consultation, actor=current_actor(), now=request_time())
@@ -164,7 +164,7 @@ def discard_consultation(consultation: Consultation) -> ResponseReturnValue:
 
 
 @bp.post("/consultations/<uuid:id>/publish")
-@allows(policy.consults, on=queries.consultation)
+@allows(policy.manages_consultation, on=queries.consultation)
 def publish_consultation(consultation: Consultation) -> ResponseReturnValue:
     """Announce a consultation."""
     seen = request.form.get("seen")
@@ -174,7 +174,7 @@ def publish_consultation(consultation: Consultation) -> ResponseReturnValue:
 
 
 @bp.post("/consultations/<uuid:id>/call-back")
-@allows(policy.consults, on=queries.consultation)
+@allows(policy.manages_consultation, on=queries.consultation)
 def call_consultation_back(consultation: Consultation) -> ResponseReturnValue:
     """Take back a consultation that has not opened."""
     service.call_back(consultation, actor=current_actor(), now=request_time())

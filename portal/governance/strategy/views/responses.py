@@ -6,7 +6,7 @@ from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.governance.blueprint import bp
 from portal.governance.strategy import policy, rules
 from portal.governance.strategy.forms.responses import ResponseForm
@@ -72,7 +72,7 @@ def remove_response_name(response: ConsultationResponse) -> ResponseReturnValue:
 @allows(policy.has_voice, on=queries.response)
 def withdraw_thought(response: ConsultationResponse) -> ResponseReturnValue:
     """Delete what was written to one question."""
-    thought_id = present(request.form.get("thought", type=UUID))
+    thought_id = require_found(request.form.get("thought", type=UUID))
     service.withdraw_thought(response, thought_id, actor=current_actor(), now=request_time())
     flash(_("The thought is withdrawn. Nobody reads it any more."), "good")
     return redirect(url_for(".consultation_response", id=response.id))

@@ -45,7 +45,7 @@ def strategy() -> ResponseReturnValue:
     current = queries.strategy_in_force(actor=actor)
     if current is None:
         draft = queries.draft_to_read(actor=actor)
-        writes = actor is not None and policy.office(actor)
+        writes = actor is not None and policy.membership_staff(actor)
         return render_template("governance/strategy/none.html", draft=draft, writes=writes)
     return show(current)
 
@@ -63,7 +63,7 @@ def show(strategy: Strategy) -> ResponseReturnValue:
         reviews=queries.reviews(actor=actor),
         draft=queries.draft_to_read(actor=actor),
         progress=rules.progress,
-        writes=actor is not None and policy.office(actor),
+        writes=actor is not None and policy.membership_staff(actor),
         moves={move.name for move in STRATEGY.open_to(strategy, actor=actor)} if actor else set(),
         editable=rules.why_frozen(strategy) is None,
     )
@@ -77,7 +77,7 @@ def strategy_versions() -> ResponseReturnValue:
     return render_template(
         "governance/strategy/versions.html",
         versions=queries.strategies(actor=actor),
-        writes=actor is not None and policy.office(actor),
+        writes=actor is not None and policy.membership_staff(actor),
     )
 
 
@@ -89,7 +89,7 @@ def strategy_version(strategy: Strategy) -> ResponseReturnValue:
 
 
 @bp.route("/strategy/versions/new", methods=["GET", "POST"])
-@signed_in(may=policy.office, form=NewStrategyForm)
+@signed_in(may=policy.membership_staff, form=NewStrategyForm)
 def begin_strategy(form: NewStrategyForm) -> ResponseReturnValue:
     """Begin a version with what is in force."""
     if not form.accepted:

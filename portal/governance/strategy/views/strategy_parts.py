@@ -89,7 +89,7 @@ def strategy_action(action: StrategyAction) -> ResponseReturnValue:
         progress=rules.progress,
         updates=actor is not None and readings.may_update(action, actor=actor),
         removes=actor is not None and policy.removes_readings(actor, action),
-        writes=actor is not None and policy.office(actor),
+        writes=actor is not None and policy.membership_staff(actor),
         editable=rules.why_frozen(action.aim.strategy) is None,
     )
 
@@ -119,7 +119,7 @@ def remove_strategy_action(action: StrategyAction) -> ResponseReturnValue:
 
 
 @bp.route("/strategy/actions/<uuid:id>/update", methods=["GET", "POST"])
-@allows(policy.updates, on=queries.action_to_report, form=UpdateForm)
+@allows(policy.updates_action, on=queries.action_to_report, form=UpdateForm)
 def update_strategy_action(action: StrategyAction, form: UpdateForm) -> ResponseReturnValue:
     """Say how far an action is today."""
     if not form.accepted:

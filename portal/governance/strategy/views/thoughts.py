@@ -22,7 +22,7 @@ def consultation_thoughts(consultation: Consultation) -> ResponseReturnValue:
         "governance/consultations/thoughts.html",
         consultation=consultation,
         thoughts=queries.thoughts(consultation, request.args.get("mark"), actor=actor),
-        writes=actor is not None and policy.office(actor),
+        writes=actor is not None and policy.membership_staff(actor),
     )
 
 
@@ -40,12 +40,12 @@ def consultation_thought(thought: ConsultationAnswer) -> ResponseReturnValue:
         strategy=readable,
         reviews=queries.reviews_since(thought, readable, actor=actor) if readable else (),
         too_late=readable is not None and rules.came_too_late(thought, readable),
-        writes=actor is not None and policy.office(actor),
+        writes=actor is not None and policy.membership_staff(actor),
     )
 
 
 @bp.route("/consultations/<uuid:id>/thoughts/answer", methods=["GET", "POST"])
-@allows(policy.consults, on=queries.consultation, form=VerdictForm)
+@allows(policy.manages_consultation, on=queries.consultation, form=VerdictForm)
 def answer_thoughts(consultation: Consultation, form: VerdictForm) -> ResponseReturnValue:
     """Say what became of some thoughts; the next ones follow."""
     if not form.accepted:
@@ -58,7 +58,7 @@ def answer_thoughts(consultation: Consultation, form: VerdictForm) -> ResponseRe
 
 
 @bp.post("/consultations/<uuid:id>/publish-answers")
-@allows(policy.consults, on=queries.consultation)
+@allows(policy.manages_consultation, on=queries.consultation)
 def publish_consultation_answers(consultation: Consultation) -> ResponseReturnValue:
     """Publish what became of each thought, and tell who gave them."""
     seen = request.form.get("seen")

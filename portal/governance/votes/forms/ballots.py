@@ -16,18 +16,18 @@ from portal.governance.votes.service.ballots import BallotTerms
 from portal.models import Ballot, BallotKind, BallotMajority, Body, Resolution
 from portal.platform.language import localized_text
 from portal.web.forms.fields import (
-    Between,
     DayField,
+    InRange,
     MarkedText,
     MaxLength,
     NewKey,
     OneLanguage,
     PercentField,
     Prose,
-    Trimmed,
+    TrimmedField,
     WholeField,
 )
-from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.form import BlankForm, Form, VersionedForm
 from portal.web.forms.times import ZonedField
 from portal.web.forms.words import WordField, choices
 
@@ -47,11 +47,11 @@ def as_id(value: object) -> object:
 class BallotFields(ReplacementMixin, Form):
     """What is put to the vote, and when; a resolution has no seats, an election no majority."""
 
-    title_en = Trimmed(
+    title_en = TrimmedField(
         _("Title in English"),
         validators=[OneLanguage(_("Write a title, in English or in Norwegian.")), LINE],
     )
-    title_nb = Trimmed(_("Title in Norwegian"), validators=[LINE])
+    title_nb = TrimmedField(_("Title in Norwegian"), validators=[LINE])
     text_en = MarkedText(
         _("The whole text in English"),
         description=_("The words that the assembly is asked to adopt."),
@@ -67,7 +67,7 @@ class BallotFields(ReplacementMixin, Form):
         description=_("Each member may choose up to this many candidates."),
         validators=[
             InputRequired(_("Write a number.")),
-            Between(1, 50),
+            InRange(1, 50),
         ],
     )
     record_on = DayField(
@@ -96,7 +96,7 @@ class BallotFields(ReplacementMixin, Form):
         ),
         validators=[
             InputRequired(_("Write a number.")),
-            Between(0, 100),
+            InRange(0, 100),
         ],
     )
     secret = BooleanField(
@@ -158,7 +158,7 @@ class NewElectionForm(BallotFields):
         return cls().fit(BallotKind.ELECTION)
 
 
-class EditBallotForm(Edited, BallotFields):
+class EditBallotForm(VersionedForm, BallotFields):
     """Change the draft of a vote."""
 
     @classmethod

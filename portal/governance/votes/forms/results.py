@@ -15,13 +15,13 @@ from portal.governance.votes.rules.results import written_counts
 from portal.governance.votes.service.results import Counts, read_elected, saved_counts
 from portal.models import Ballot
 from portal.platform.auth.who import request_time
-from portal.web.forms.fields import Between, Label, MaxLength, Prose, WholeField
+from portal.web.forms.checkboxes import TickField
+from portal.web.forms.fields import InRange, Label, MaxLength, Prose, WholeField
 from portal.web.forms.form import Form
-from portal.web.forms.ticks import TickField
 
 NUMBER = (
     InputRequired(_("Write a number.")),
-    Between(0, 1_000_000),
+    InRange(0, 1_000_000),
 )
 
 

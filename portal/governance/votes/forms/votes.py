@@ -16,9 +16,9 @@ from portal.governance.votes.queries import deputies as queries
 from portal.governance.votes.queries.electorate import VotingRight
 from portal.platform.auth.who import request_time
 from portal.web.forms.addresses import ADDRESS
+from portal.web.forms.checkboxes import TickField
 from portal.web.forms.choices import distinct_names
 from portal.web.forms.form import Form, SeenFingerprint
-from portal.web.forms.ticks import TickField
 
 
 class CastForm(Form):

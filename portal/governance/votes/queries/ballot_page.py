@@ -63,13 +63,13 @@ def ballot_page(
     ballot: Ballot, mark: str | None = None, *, actor: Actor, now: datetime
 ) -> BallotPage:
     """Read what the page of a vote shows. `mark` is where its history goes on."""
-    phase, runs = rules.phase(ballot, now=now), policy.runs(actor, ballot)
+    phase, runs = rules.phase(ballot, now=now), policy.manages_ballot(actor, ballot)
     rights = electorate.own_rights(ballot, actor=actor)
-    rights = sorted(rights, key=lambda right: not policy.votes(actor, right))
+    rights = sorted(rights, key=lambda right: not policy.casts_vote(actor, right))
     voted = [right.organisation_id for right in rights if is_own_vote(right, actor=actor)]
     turnout = electorate.turnout(ballot)
     is_counted = rules.is_counted(ballot, now=now)
-    certifies = phase is BallotState.CLOSED and policy.certifies(actor, ballot)
+    certifies = phase is BallotState.CLOSED and policy.certifies_ballot(actor, ballot)
     first_id = ballot.first_certified_by_id if phase is BallotState.CLOSED else None
     without_vote = set(actor.organisation_ids) - {right.organisation_id for right in rights}
     lacks_vote = phase is BallotState.OPEN and without_vote and not runs
@@ -84,7 +84,7 @@ def ballot_page(
         result=read_result(ballot, turnout) if is_counted else None,
         moves=frozenset(moves | {"certify"} if certifies else moves),
         runs=runs,
-        stands=runs and not policy.certifies(actor, ballot),
+        stands=runs and not policy.certifies_ballot(actor, ballot),
         reads_voters=policy.reads_voters(actor, ballot),
         history=audit.timeline(ballot, mark, internal=True, most=10) if runs else None,
         counts=written_counts(ballot),
@@ -95,7 +95,7 @@ def ballot_page(
         without_voters=runs and phase in electorate.BEFORE and not electorate.has_voters(ballot),
         voted_as=electorate.find_merged_voters(ballot, without_vote) if lacks_vote else {},
         obstacle=rules.cannot_schedule(ballot, now=now) if "schedule" in moves else None,
-        waits_for_second=still_counts(first_id, policy.certifies, ballot, now=now),
+        waits_for_second=still_counts(first_id, policy.certifies_ballot, ballot, now=now),
     )
 
 

@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import Select, and_, exists, func, or_, select, true
 from sqlalchemy.orm import aliased, joinedload, selectinload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.governance.bodies.queries.seats import not_over
 from portal.governance.bodies.rules import first_moment
@@ -72,7 +72,7 @@ def secret_ballots(meeting: BodyMeeting, *, actor: Actor) -> Sequence[Ballot]:
 def ballot(id: UUID, *, actor: Actor) -> Ballot:
     """Find a vote with what can be chosen."""
     rows = Ballot.visible_to(actor).where(Ballot.id == id)
-    return present(
+    return require_found(
         db.session.scalar(
             rows.options(
                 WITH_OPTIONS, joinedload(Ballot.body), joinedload(Ballot.seats_body),
@@ -86,7 +86,7 @@ def ballot(id: UUID, *, actor: Actor) -> Ballot:
 def candidate(id: UUID, option_id: UUID, *, actor: Actor) -> BallotOption:
     """Find a candidate of an election."""
     election = ballot(id, actor=actor)
-    return present(next((each for each in election.options if each.id == option_id), None))
+    return require_found(next((each for each in election.options if each.id == option_id), None))
 
 
 def count_votes(ballot: Ballot) -> Mapping[BallotOption, int]:

@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import RowMapping, Select, SelectBase, Subquery, cast, exists, func, null, select
 from sqlalchemy.orm import aliased
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.governance.bodies.queries.electorate import select_voting_members
 from portal.governance.votes.queries.ballots import ballot as find_ballot
@@ -150,7 +150,7 @@ def make_right(ballot: Ballot, row: RowMapping) -> VotingRight:
 def right(id: UUID, slug: str, *, actor: Actor) -> VotingRight:
     """Find the right of an organisation that somebody belongs to, or whose deputy they are."""
     rights = own_rights(find_ballot(id, actor=actor), actor=actor)
-    return present(next((each for each in rights if each.slug == slug), None))
+    return require_found(next((each for each in rights if each.slug == slug), None))
 
 
 def turnout(ballot: Ballot) -> Turnout:

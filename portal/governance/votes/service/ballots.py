@@ -34,7 +34,7 @@ from portal.models import (
     BallotState,
 )
 from portal.platform import audit, jobs, language, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.database import allow_seconds
 from portal.platform.versions import require_version
@@ -85,7 +85,7 @@ def prepare(terms: BallotTerms, *, key: UUID | None = None, actor: Actor, now: d
     require_replaceable(terms.replaces_id, body, actor=actor)
     kind = BallotKind.ELECTION if terms.seats_body_id else BallotKind.RESOLUTION
     ballot = Ballot(id=key or uuid7(), kind=kind, body=body, created_at=now, **asdict(terms))
-    if not policy.runs(actor, ballot):
+    if not policy.manages_ballot(actor, ballot):
         raise NotAllowed
     answers = ANSWERS if kind is BallotKind.RESOLUTION else (BallotAnswer.ABSTAIN,)
     ballot.options = [
@@ -112,7 +112,7 @@ def edit(
 
 def require_draft(ballot: Ballot, *, actor: Actor) -> None:
     """Lock a vote, and refuse to change what members know of."""
-    if not policy.runs(actor, ballot):
+    if not policy.manages_ballot(actor, ballot):
         raise NotAllowed
     lock(ballot)
     if reason := why_not_editable(ballot):
@@ -156,7 +156,9 @@ def schedule(ballot: Ballot, *, seen: str | None = None, actor: Actor, now: date
     if ballot.seats_body:
         require_undissolved(ballot.seats_body)
     step = BALLOT.make("schedule", ballot, actor=actor, now=now)
-    audit.record(BallotAction.SCHEDULED, ballot, actor=actor, now=now, about=About(step=step))
+    audit.record(
+        BallotAction.SCHEDULED, ballot, actor=actor, now=now, about=AuditContext(step=step)
+    )
     if ballot.closes_at > now:
         if not ballot.secret:  # nobody could vote before, and its protocol says since when they can
             ballot.opens_at = max(ballot.opens_at, now)
@@ -177,7 +179,7 @@ def revise(ballot: Ballot, *, actor: Actor, now: datetime) -> None:
     """Make a vote that has not opened a draft again."""
     lock(ballot)
     step = BALLOT.make("revise", ballot, actor=actor, now=now)
-    audit.record(BallotAction.REVISED, ballot, actor=actor, now=now, about=About(step=step))
+    audit.record(BallotAction.REVISED, ballot, actor=actor, now=now, about=AuditContext(step=step))
 
 
 def cancel(ballot: Ballot, reason: str, *, actor: Actor, now: datetime) -> None:
@@ -189,7 +191,7 @@ def cancel(ballot: Ballot, reason: str, *, actor: Actor, now: datetime) -> None:
     announced = queries.was_announced(ballot)
     step = BALLOT.make("cancel", ballot, actor=actor, now=now)
     ballot.cancel_reason = reason
-    about = About(step=step, note=reason)
+    about = AuditContext(step=step, note=reason)
     audit.record(BallotAction.CANCELLED, ballot, actor=actor, now=now, about=about)
     if announced:
         jobs.enqueue(ANNOUNCE_CANCELLATION, {"ballot": str(ballot.id)})
@@ -203,14 +205,16 @@ def note_times(ballot: Ballot, *, now: datetime) -> None:
         open_ballot(ballot, now=now)
     if ballot.state is BallotState.OPEN and rules.closes_later(ballot, now=now) is None:
         step = BALLOT.make("close", ballot, actor=PORTAL, now=now)
-        audit.record(BallotAction.CLOSED, ballot, actor=PORTAL, now=now, about=About(step=step))
+        audit.record(
+            BallotAction.CLOSED, ballot, actor=PORTAL, now=now, about=AuditContext(step=step)
+        )
 
 
 def open_ballot(ballot: Ballot, *, now: datetime) -> None:
     """Write down who may vote, in one statement, and let them."""
     step = BALLOT.make("open", ballot, actor=PORTAL, now=now)
     ballot.total_votes = freeze_electorate(ballot)
-    audit.record(BallotAction.OPENED, ballot, actor=PORTAL, now=now, about=About(step=step))
+    audit.record(BallotAction.OPENED, ballot, actor=PORTAL, now=now, about=AuditContext(step=step))
 
 
 def freeze_electorate(ballot: Ballot) -> int:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from portal.core.errors import Clash, Mistake, NotAllowed, Refused, present
+from portal.core.errors import Clash, Mistake, NotAllowed, Refused, require_found
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.audit_actions import BodyAction
@@ -55,7 +55,7 @@ from portal.models import (
 )
 from portal.platform import audit, cluster, jobs, language
 from portal.platform.approvals import still_counts
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.language import localized_text
 from portal.platform.organisations import ended_in_merge, has_left
 from portal.web.paragraphs import plain_text
@@ -131,7 +131,7 @@ def saved_counts(ballot: Ballot) -> dict[str, object]:
 
 def require_closed(ballot: Ballot, *, actor: Actor, now: datetime) -> None:
     """Lock a vote, and refuse unless it waits to be certified and the actor may do so."""
-    if not policy.certifies(actor, ballot):
+    if not policy.certifies_ballot(actor, ballot):
         raise NotAllowed
     lock(ballot)
     queries.read_counts_afresh(ballot)
@@ -233,7 +233,7 @@ def certify(
     if result.tied and not any(option.drawn for option in result.tied):
         raise Refused(DRAW_FIRST)
     first = ballot.first_certified_by_id
-    if not still_counts(first, policy.certifies, ballot, now=now):
+    if not still_counts(first, policy.certifies_ballot, ballot, now=now):
         former = db.session.get_one(Person, first).name if first else None
         ballot.first_certified_by_id, ballot.first_certified_at = actor.id, now
         audit.record(BallotAction.FIRST_CERTIFIED, ballot, actor=actor, now=now)
@@ -273,7 +273,9 @@ def save_result(
     elected = [*result.elected, *(option for option in result.tied if option.drawn)]
     for option in elected:
         option.elected = True
-    audit.record(BallotAction.CERTIFIED, ballot, actor=actor, now=now, about=About(step=step))
+    audit.record(
+        BallotAction.CERTIFIED, ballot, actor=actor, now=now, about=AuditContext(step=step)
+    )
     jobs.enqueue(ANNOUNCE_RESULT, {"ballot": str(ballot.id)})
     return [
         option.person
@@ -339,7 +341,7 @@ def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datet
     Whoever has one already keeps its deputies and, unless another has taken it over, its role.
     It is for whom they stood for; if they have left those, for whom they sit now, else in person.
     """
-    first, person = language.day_of(now, language.zone()), present(option.person)
+    first, person = language.day_of(now, language.zone()), require_found(option.person)
     require_present(body)  # locked before its seats, as by whoever ends one
     current_seats = queries.live_seats(body.id, person.id, now=now)
     ballot = option.ballot  # one that is announced late opens long after its record day
@@ -371,7 +373,7 @@ def role_and_organisation(
     leading = (each.role for each in held if each.role in LEADING and not each.deputy_of_id)
     role, stood_for = next(leading, SeatRole.MEMBER), option.organisation
     organisation_id = (stood_for.merged_into_id or stood_for.id) if stood_for else None
-    person_id = present(option.person_id)
+    person_id = require_found(option.person_id)
     if (
         organisation_id
         and has_left(person_id, organisation_id, now=now)

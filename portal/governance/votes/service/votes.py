@@ -26,7 +26,7 @@ from portal.models import (
     Organisation,
 )
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.auth.who import lacks_factor
 
 NEEDS_FACTOR = Sentence(
@@ -47,7 +47,7 @@ def cast(right: VotingRight, option_ids: Collection[UUID], *, actor: Actor, now:
     Two who vote for it at once follow one another, and the second changes nothing.
     """
     ballot = right.ballot
-    if not policy.votes(actor, right):
+    if not policy.casts_vote(actor, right):
         raise NotAllowed
     if lacks_factor(actor):
         raise NotAllowed(NEEDS_FACTOR)
@@ -73,7 +73,7 @@ def record_for_organisation(
     """Write into the timeline of an organisation what its people did in a vote."""
     organisation = db.session.get_one(Organisation, right.organisation_id)
     part = audit.in_both("part", Bilingual.of(right.ballot, "title"))
-    about = About(organisation_id=organisation.id, details=part)
+    about = AuditContext(organisation_id=organisation.id, details=part)
     audit.record(action, organisation, actor=actor, now=now, about=about)
 
 

@@ -41,12 +41,15 @@ def ballots() -> ResponseReturnValue:
     page = queries.ballots(request.args.get("mark"), actor=actor)
     phases = {row.id: rules.phase(row, now=now) for row in page.rows}
     return render_template(
-        "governance/votes/index.html", ballots=page, phases=phases, office=policy.office(actor)
+        "governance/votes/index.html",
+        ballots=page,
+        phases=phases,
+        office=policy.membership_staff(actor),
     )
 
 
 @bp.route("/votes/new", methods=["GET", "POST"])
-@signed_in(may=policy.office, form=NewResolutionForm)
+@signed_in(may=policy.membership_staff, form=NewResolutionForm)
 def new_ballot(form: NewResolutionForm) -> ResponseReturnValue:
     """Prepare a vote on a resolution."""
     if not form.accepted:
@@ -58,7 +61,7 @@ def new_ballot(form: NewResolutionForm) -> ResponseReturnValue:
 
 
 @bp.route("/votes/new-election", methods=["GET", "POST"])
-@signed_in(may=policy.office, form=NewElectionForm)
+@signed_in(may=policy.membership_staff, form=NewElectionForm)
 def new_election(form: NewElectionForm) -> ResponseReturnValue:
     """Prepare an election."""
     if not form.accepted:
@@ -82,7 +85,7 @@ def ballot(ballot: Ballot) -> ResponseReturnValue:
 
 
 @bp.route("/votes/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.ballot, form=EditBallotForm)
+@allows(policy.manages_ballot, on=queries.ballot, form=EditBallotForm)
 def edit_ballot(ballot: Ballot, form: EditBallotForm) -> ResponseReturnValue:
     """Change the draft of a vote."""
     if not form.accepted:
@@ -95,7 +98,7 @@ def edit_ballot(ballot: Ballot, form: EditBallotForm) -> ResponseReturnValue:
 
 
 @bp.route("/votes/<uuid:id>/candidates", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.ballot, form=CandidateForm)
+@allows(policy.manages_ballot, on=queries.ballot, form=CandidateForm)
 def candidates(ballot: Ballot, form: CandidateForm) -> ResponseReturnValue:
     """List who stands for election, and add somebody."""
     if not form.accepted:
@@ -117,7 +120,7 @@ def candidates(ballot: Ballot, form: CandidateForm) -> ResponseReturnValue:
 
 
 @bp.post("/votes/<uuid:id>/candidates/<uuid:option_id>/remove")
-@allows(policy.runs_candidate, on=queries.candidate, form=Form)
+@allows(policy.manages_candidate, on=queries.candidate, form=Form)
 def remove_candidate(option: BallotOption, form: Form) -> ResponseReturnValue:
     """Take somebody off the list."""
     id = option.ballot_id
@@ -127,7 +130,7 @@ def remove_candidate(option: BallotOption, form: Form) -> ResponseReturnValue:
 
 
 @bp.post("/votes/<uuid:id>/announce")
-@allows(policy.runs, on=queries.ballot, form=Form, fresh=True)
+@allows(policy.manages_ballot, on=queries.ballot, form=Form, fresh=True)
 def schedule_ballot(ballot: Ballot, form: Form) -> ResponseReturnValue:
     """Announce a vote to members."""
     service.schedule(
@@ -142,7 +145,7 @@ def schedule_ballot(ballot: Ballot, form: Form) -> ResponseReturnValue:
 
 
 @bp.post("/votes/<uuid:id>/revise")
-@allows(policy.runs, on=queries.ballot, form=Form)
+@allows(policy.manages_ballot, on=queries.ballot, form=Form)
 def revise_ballot(ballot: Ballot, form: Form) -> ResponseReturnValue:
     """Make a vote that has not opened a draft again."""
     service.revise(ballot, actor=current_actor(), now=request_time())
@@ -151,7 +154,7 @@ def revise_ballot(ballot: Ballot, form: Form) -> ResponseReturnValue:
 
 
 @bp.route("/votes/<uuid:id>/cancel", methods=["GET", "POST"])
-@allows(policy.cancels, on=queries.ballot, form=CancelForm, fresh=True)
+@allows(policy.cancels_ballot, on=queries.ballot, form=CancelForm, fresh=True)
 def cancel_ballot(ballot: Ballot, form: CancelForm) -> ResponseReturnValue:
     """Cancel a vote, and say why."""
     announced = queries.was_announced(ballot)

@@ -46,7 +46,7 @@ def protocol_document(ballot: Ballot) -> ResponseReturnValue:
 
 
 @bp.route("/votes/<uuid:id>/counts", methods=["GET", "POST"])
-@allows(policy.certifies, on=queries.ballot, form=CountsForm)
+@allows(policy.certifies_ballot, on=queries.ballot, form=CountsForm)
 def enter_counts(ballot: Ballot, form: CountsForm) -> ResponseReturnValue:
     """Enter what a secret vote in the meeting came to."""
     if not form.accepted:
@@ -59,7 +59,7 @@ def enter_counts(ballot: Ballot, form: CountsForm) -> ResponseReturnValue:
 
 
 @bp.route("/votes/<uuid:id>/lots", methods=["GET", "POST"])
-@allows(policy.certifies, on=queries.ballot, form=LotsForm)
+@allows(policy.certifies_ballot, on=queries.ballot, form=LotsForm)
 def draw_lots(ballot: Ballot, form: LotsForm) -> ResponseReturnValue:
     """Enter whom the lots gave the last seats."""
     if not form.accepted:
@@ -71,7 +71,7 @@ def draw_lots(ballot: Ballot, form: LotsForm) -> ResponseReturnValue:
 
 
 @bp.post("/votes/<uuid:id>/certify")
-@allows(policy.certifies, on=queries.ballot, form=CertifyForm, fresh=True)
+@allows(policy.certifies_ballot, on=queries.ballot, form=CertifyForm, fresh=True)
 def certify_ballot(ballot: Ballot, form: CertifyForm) -> ResponseReturnValue:
     """Certify the protocol of a vote, and ask what is replaced where that has changed."""
     back = url_for(".ballot", id=ballot.id)

@@ -26,7 +26,7 @@ def redirect_to_ballot(right: VotingRight) -> ResponseReturnValue:
 
 
 @bp.route("/votes/<uuid:id>/organisations/<slug>", methods=["GET", "POST"])
-@allows(policy.votes, on=queries.right, form=CastForm, fresh=True)
+@allows(policy.casts_vote, on=queries.right, form=CastForm, fresh=True)
 def cast_vote(right: VotingRight, form: CastForm) -> ResponseReturnValue:
     """Vote for an organisation."""
     actor, now = current_actor(), request_time()

@@ -26,7 +26,7 @@ from portal.platform import language, passwords
 from portal.platform.auth.who import current_actor
 from portal.platform.language import NAMES, translate_sentence
 from portal.web.forms.fields import FormKey, MaxLength
-from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.form import BlankForm, Form, VersionedForm
 from portal.web.forms.times import zone_choices
 
 #: Session key: name and address that an issuer or an invitation gave for a new visitor.
@@ -100,7 +100,7 @@ class VerifyForm(Form):
         """Check the password, counting the tries as those to sign in."""
         one = self.person
         throttling.count_sign_in(one.id, one.email, browsers_from=one.browsers_from)
-        if not passwords.fits(self.person.password_hash, field.data):
+        if not passwords.verify_password(self.person.password_hash, field.data):
             raise StopValidation(translate_sentence(WRONG_PASSWORD))
         throttling.forget_sign_in(one.id, one.email, browsers_from=one.browsers_from)
 
@@ -192,7 +192,7 @@ def own_zone_choices() -> list[SelectChoice]:
     return [SelectChoice("", home), *(each for each in zone_choices() if each.value != "UTC")]
 
 
-class ProfileForm(Edited, Form):
+class ProfileForm(VersionedForm, Form):
     """Name, phone, language and time zone of a person."""
 
     name = name_field(_("Your name"))
@@ -220,9 +220,9 @@ class ProfileForm(Edited, Form):
             raise StopValidation(_("Write one whole number, with digits, spaces and a plus sign."))
         field.data = number
 
-    def profile(self) -> accounts.Profile:
+    def profile(self) -> accounts.AccountDetails:
         """Return the answers as the service takes them."""
-        return accounts.Profile(
+        return accounts.AccountDetails(
             name=self.name.data or "",
             phone=self.phone.data,
             language=self.language.data,
@@ -251,7 +251,7 @@ class PasswordForm(BlankForm):
         throttling.count_sign_in(actor.id, actor.email)
         person = db.session.get_one(Person, actor.id)
         self.old_hash = person.password_hash
-        if not passwords.fits(person.password_hash, field.data):
+        if not passwords.verify_password(person.password_hash, field.data):
             raise StopValidation(translate_sentence(WRONG_PASSWORD))
         throttling.forget_sign_in(actor.id, actor.email)
 

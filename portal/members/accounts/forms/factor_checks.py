@@ -87,7 +87,7 @@ def time_step_of_code(tidied: str, salt: str) -> int:
 def check_recovery_code(tidied: str, person_id: UUID, *, active: bool = True) -> FactorProof:
     """Check a recovery code against each unused one: the hashes are salted."""
     for row in factors_queries.codes_left(person_id, active=active):
-        if passwords.fits(row.code_hash, tidied):
+        if passwords.verify_password(row.code_hash, tidied):
             return FactorProof(kind=FactorKind.RECOVERY, person_id=person_id, id=row.id)
     raise InvalidProof(WRONG_ON_PAPER)
 
@@ -127,6 +127,6 @@ def require_active_account(person: Person) -> bool:
 def check_password(typed: str | None, person_id: UUID) -> FactorProof | None:
     """Check a password."""
     person = db.session.get_one(Person, person_id)
-    if not passwords.fits(person.password_hash, typed or ""):
+    if not passwords.verify_password(person.password_hash, typed or ""):
         return None
     return FactorProof(kind=None, person_id=person_id, password_hash=person.password_hash)

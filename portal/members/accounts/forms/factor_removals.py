@@ -9,8 +9,8 @@ from portal.members.accounts.forms.fields import text_field
 from portal.models import Cluster, LoginSession
 from portal.platform.auth.sessions import half_session
 from portal.platform.auth.who import request_time
-from portal.web.forms.fields import Between, WholeField
-from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.fields import InRange, WholeField
+from portal.web.forms.form import BlankForm, Form, VersionedForm
 
 
 class LostForm(Form):
@@ -61,7 +61,7 @@ class DeclineForm(CheckForm):
     )
 
 
-class DemandForm(Edited, Form):
+class DemandForm(VersionedForm, Form):
     """Who has to have a second factor, and how long they have to set one up."""
 
     demanded = BooleanField(
@@ -73,7 +73,7 @@ class DemandForm(Edited, Form):
         _("Days to set it up"),
         [
             InputRequired(_("Write a number of days.")),
-            Between(0, 90),
+            InRange(0, 90),
         ],
         description=_("Counted from when somebody got their role, or from when this began."),
     )

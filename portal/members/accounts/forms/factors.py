@@ -9,18 +9,18 @@ from portal.members.accounts.forms import factor_checks, throttling
 from portal.members.accounts.forms.factor_checks import InvalidProof
 from portal.members.accounts.forms.factor_proofs import TYPED
 from portal.members.accounts.forms.fields import line_field
-from portal.members.accounts.passkey_ceremonies import InvalidCredential, Registration
+from portal.members.accounts.passkey_ceremonies import InvalidCredential, NewPasskey
 from portal.members.accounts.queries import factors
 from portal.members.accounts.service.factor_proofs import FactorProof
 from portal.models import AuthenticatorApp
 from portal.platform import passwords
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import translate_sentence
-from portal.web.forms.fields import OneTimeCode, Trimmed
+from portal.web.forms.fields import OneTimeCode, TrimmedField
 from portal.web.forms.form import BlankForm, Form
 
 
-def passkey_name() -> Trimmed:
+def passkey_name() -> TrimmedField:
     """Make a field for what its owner calls a passkey."""
     return line_field(
         _("Name"),
@@ -35,7 +35,7 @@ class NewPasskeyForm(BlankForm):
 
     name = passkey_name()
     credential = HiddenField()
-    registration: Registration | None = None
+    registration: NewPasskey | None = None
 
     def read(self) -> None:
         """Check what the device made."""

@@ -12,7 +12,7 @@ from portal.members.accounts.rules import passwords
 from portal.platform import cluster
 from portal.platform.language import translate_sentence
 from portal.web.forms.addresses import ADDRESS
-from portal.web.forms.fields import Label, MaxLength, Prose, Trimmed, Validator
+from portal.web.forms.fields import Label, MaxLength, Prose, TrimmedField, Validator
 
 LONGEST_NAME, LONGEST_TEXT = 120, 2000
 #: We greet people by name, so strangers could have us send others an address to click on.
@@ -33,9 +33,9 @@ def email_field(label: Label, **more: Any) -> EmailField:
     )
 
 
-def name_field(label: Label, **more: Any) -> Trimmed:
+def name_field(label: Label, **more: Any) -> TrimmedField:
     """Make a field for a person's name."""
-    return Trimmed(
+    return TrimmedField(
         label,
         [
             InputRequired(_("Write a name.")),
@@ -65,9 +65,9 @@ def text_field(
 
 def line_field(
     label: Label, *validators: Validator, most: int = LONGEST_NAME, **more: Any
-) -> Trimmed:
+) -> TrimmedField:
     """Make a field for one line of text."""
-    return Trimmed(
+    return TrimmedField(
         label,
         [*validators, MaxLength(most)],
         render_kw={"maxlength": most} | more.pop("render_kw", {}),

@@ -63,7 +63,9 @@ class SignInForm(Form):
         person_id = person.id if person else None
         since = person.browsers_from if person else None
         throttling.count_sign_in(person_id, self.email.data, browsers_from=since)
-        fits = passwords.fits(person.password_hash if person else None, self.password.data)
+        fits = passwords.verify_password(
+            person.password_hash if person else None, self.password.data
+        )
         may = person is not None and person.state is PersonState.ACTIVE
         if person and fits and may and demo.may_sign_in(person.email):
             throttling.forget_sign_in(person.id, person.email, browsers_from=since)

@@ -8,7 +8,7 @@ from flask_babel import lazy_gettext as _
 from wtforms import HiddenField
 
 from portal.config import Issuer
-from portal.core.errors import Refused, present
+from portal.core.errors import Refused, require_found
 from portal.core.wording import Sentence
 from portal.members.accounts import issuer_names, issuers
 from portal.members.accounts.forms import throttling
@@ -33,7 +33,7 @@ def known_issuers() -> Mapping[str, Issuer]:
 
 def issuer_of(key: str) -> Issuer:
     """Find an issuer. Raises Missing for one that the settings do not name."""
-    return present(known_issuers().get(key))
+    return require_found(known_issuers().get(key))
 
 
 def issuer_by_identifier(name: str) -> Issuer | None:
@@ -56,7 +56,7 @@ def browser_mark() -> str:
 
 def mark_browser() -> str:
     """Mark the browser as one that asked for a link, and return the mark."""
-    return str(session.setdefault(BROWSER_MARK, tokens.fresh()))
+    return str(session.setdefault(BROWSER_MARK, tokens.new_secret()))
 
 
 class LinkForm(Form):

@@ -10,7 +10,7 @@ from portal.members.accounts.forms import throttling
 from portal.models import StaffRole
 from portal.web.forms.fields import FormKey
 from portal.web.forms.form import BlankForm, Form
-from portal.web.forms.newcomers import InvitationForm
+from portal.web.forms.invitees import InvitationForm
 from portal.web.forms.words import WordField
 
 #: What each role is for: who gives one reads it.

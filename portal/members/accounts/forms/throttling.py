@@ -192,7 +192,7 @@ def mark_for_person(person_id: UUID) -> str | None:
 
 def remember_browser(response: Response, person_id: UUID) -> None:
     """Mark the browser as one that signed in, for a year."""
-    mark = mark_for_person(person_id) or f"{tokens.fresh()}.{int(request_time().timestamp())}"
+    mark = mark_for_person(person_id) or f"{tokens.new_secret()}.{int(request_time().timestamp())}"
     marks = read_marks()
     marks.pop(str(person_id), None)
     latest = dict([*marks.items(), (str(person_id), mark)][-MOST:])

@@ -3,8 +3,8 @@
 from portal.core.wording import N_, Sentence
 from portal.models import Person, StaffRole
 from portal.platform import mail
+from portal.platform.invitees import LetterButton
 from portal.platform.mail import Letter
-from portal.platform.newcomers import LetterButton
 
 ROLE_GIVEN = Sentence(N_("You get this e-mail because an administrator gave you a role here."))
 

@@ -5,7 +5,7 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import Refused, present
+from portal.core.errors import Refused, require_found
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import Actor, AddressClaim, EmailAddress
@@ -26,7 +26,7 @@ def address(id: UUID, *, actor: Actor) -> EmailAddress:
     mine = EmailAddress.visible_to(actor).where(
         EmailAddress.id == id, EmailAddress.person_id == actor.id
     )
-    return present(db.session.scalar(mine.options(joinedload(EmailAddress.person))))
+    return require_found(db.session.scalar(mine.options(joinedload(EmailAddress.person))))
 
 
 def address_of(person_id: UUID, id: UUID, *, actor: Actor) -> EmailAddress:
@@ -34,12 +34,14 @@ def address_of(person_id: UUID, id: UUID, *, actor: Actor) -> EmailAddress:
     theirs = EmailAddress.visible_to(actor).where(
         EmailAddress.id == id, EmailAddress.person_id == person_id
     )
-    return present(db.session.scalar(theirs.options(joinedload(EmailAddress.person))))
+    return require_found(db.session.scalar(theirs.options(joinedload(EmailAddress.person))))
 
 
 def claim(id: UUID, *, actor: Actor) -> AddressClaim:
     """Find an address that this person has not proven yet."""
-    return present(db.session.scalar(AddressClaim.visible_to(actor).where(AddressClaim.id == id)))
+    return require_found(
+        db.session.scalar(AddressClaim.visible_to(actor).where(AddressClaim.id == id))
+    )
 
 
 def claim_by_letter(token: str, *, actor: Actor) -> AddressClaim:

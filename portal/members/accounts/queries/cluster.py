@@ -2,7 +2,7 @@
 
 from sqlalchemy import select
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -12,5 +12,5 @@ from portal.models import (
 
 def cluster(*, actor: Actor) -> Cluster:
     """Find the cluster, which is the subject of audit lines about portal-wide settings."""
-    profile: Cluster = present(db.session.scalar(select(Cluster)))
+    profile: Cluster = require_found(db.session.scalar(select(Cluster)))
     return profile

@@ -9,7 +9,7 @@ from uuid import UUID
 from sqlalchemy import Row, func, select
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -93,7 +93,7 @@ def factors(person_id: UUID) -> Factors:
 
 def passkey(id: UUID, *, actor: Actor) -> Passkey:
     """Find a passkey that this person may rename and remove."""
-    return present(db.session.scalar(Passkey.visible_to(actor).where(Passkey.id == id)))
+    return require_found(db.session.scalar(Passkey.visible_to(actor).where(Passkey.id == id)))
 
 
 def app_in_use(person_id: UUID) -> AuthenticatorApp | None:
@@ -126,7 +126,7 @@ def passkey_of(credential_id: str) -> Passkey | None:
 def passkey_by_key(id: UUID | None) -> Passkey:
     """Return a passkey that somebody showed, with its owner."""
     known = select(Passkey).where(Passkey.id == id)
-    return present(db.session.scalar(known.options(joinedload(Passkey.person))))
+    return require_found(db.session.scalar(known.options(joinedload(Passkey.person))))
 
 
 def addresses(person_id: UUID) -> Sequence[str]:
@@ -153,7 +153,7 @@ def removals(mark: str | None, *, actor: Actor) -> PageOfRows:
 def removal(id: UUID, *, actor: Actor) -> FactorRemoval:
     """Find a request about lost factors."""
     rows = FactorRemoval.visible_to(actor).where(FactorRemoval.id == id)
-    return present(
+    return require_found(
         db.session.scalar(
             rows.options(joinedload(FactorRemoval.person), joinedload(FactorRemoval.checked_by))
         )

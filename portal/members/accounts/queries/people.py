@@ -9,7 +9,7 @@ from sqlalchemy.orm import joinedload
 
 from portal.core.addresses import email_address
 from portal.core.alphabet import LAST
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -39,7 +39,7 @@ NAMESAKES = 100_000
 
 def own_account(*, actor: Actor) -> Person:
     """Find the person who is signed in."""
-    return present(db.session.get(Person, actor.id))
+    return require_found(db.session.get(Person, actor.id))
 
 
 def live_sessions(person_id: UUID, *, now: datetime, actor: Actor) -> Sequence[LoginSession]:
@@ -57,7 +57,7 @@ def live_sessions(person_id: UUID, *, now: datetime, actor: Actor) -> Sequence[L
 def login_session(id: UUID, *, actor: Actor) -> LoginSession:
     """Find a session that this person may end."""
     rows = LoginSession.visible_to(actor).where(LoginSession.id == id)
-    return present(db.session.scalar(rows.options(joinedload(LoginSession.person))))
+    return require_found(db.session.scalar(rows.options(joinedload(LoginSession.person))))
 
 
 def people(search: str, mark: str | None, *, actor: Actor) -> PageOfRows:
@@ -95,7 +95,7 @@ def kinds_of_factors(person_id: UUID) -> Sequence[FactorKind]:
 
 def person(id: UUID, *, actor: Actor) -> Person:
     """Find somebody whom this person may see."""
-    return present(db.session.scalar(Person.visible_to(actor).where(Person.id == id)))
+    return require_found(db.session.scalar(Person.visible_to(actor).where(Person.id == id)))
 
 
 def affiliations(person_id: UUID, *, actor: Actor) -> Sequence[Affiliation]:
@@ -119,7 +119,7 @@ def staff_grants(person_id: UUID, *, actor: Actor) -> Sequence[StaffGrant]:
 def staff_grant(id: UUID, *, actor: Actor) -> StaffGrant:
     """Find a staff role that somebody has or had."""
     rows = StaffGrant.visible_to(actor).where(StaffGrant.id == id)
-    return present(db.session.scalar(rows.options(joinedload(StaffGrant.person))))
+    return require_found(db.session.scalar(rows.options(joinedload(StaffGrant.person))))
 
 
 def locked_people(

@@ -6,7 +6,7 @@ from uuid import UUID
 from sqlalchemy import func, select
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.members.accounts.queries.email_owners import select_holder
 from portal.models import (
@@ -50,7 +50,7 @@ def identities(person_id: UUID) -> Sequence[IssuerIdentity]:
 def identity(id: UUID, *, actor: Actor) -> IssuerIdentity:
     """Find an account of another issuer that this person linked."""
     rows = IssuerIdentity.visible_to(actor).where(IssuerIdentity.id == id)
-    return present(db.session.scalar(rows.options(joinedload(IssuerIdentity.person))))
+    return require_found(db.session.scalar(rows.options(joinedload(IssuerIdentity.person))))
 
 
 def identity_by_subject(issuer: str, subject: str) -> IssuerIdentity | None:

@@ -30,7 +30,7 @@ from portal.models import (
 )
 from portal.platform import audit, jobs, mail, signals, tokens
 from portal.platform.auth.sessions import end_sessions
-from portal.platform.repeats import is_repeat
+from portal.platform.double_submits import is_repeat
 from portal.platform.versions import require_version
 
 #: How long somebody who was added by others may take to choose a first password.
@@ -126,7 +126,7 @@ def create_account(account: Account, *, now: datetime) -> tuple[Person, str]:
 
 def imitate_sign_up(account: Account, *, now: datetime) -> None:
     """Create an account and roll it back, so that timing reveals no known address."""
-    nobodys = replace(account, email=f"{tokens.fresh().lower()}@nobody.invalid")
+    nobodys = replace(account, email=f"{tokens.new_secret().lower()}@nobody.invalid")
     attempt = db.session.begin_nested()
     create_account(nobodys, now=now)
     attempt.rollback()
@@ -173,7 +173,7 @@ def issue_extra_token(
     A secret that resets a password is bound to the password that it replaces; one that proves an
     address, to that address, which is the first unless another is given.
     """
-    secret = tokens.fresh()
+    secret = tokens.new_secret()
     valid = valid or (RESET_VALID if purpose is TokenPurpose.RESET else VERIFY_VALID)
     row = OneTimeToken(
         id=key or uuid7(),
@@ -369,7 +369,7 @@ def change_password(old_hash: str | None, new_hash: str, *, actor: Actor, now: d
 
 
 @dataclass(frozen=True, kw_only=True)
-class Profile:
+class AccountDetails:
     """What people may change of themselves."""
 
     name: str
@@ -378,7 +378,9 @@ class Profile:
     zone: str = ""
 
 
-def change_profile(profile: Profile, version: int | None, *, actor: Actor, now: datetime) -> None:
+def change_profile(
+    profile: AccountDetails, version: int | None, *, actor: Actor, now: datetime
+) -> None:
     """Change somebody's name, phone, language and time zone."""
     person = db.session.get_one(Person, actor.id)
     require_version(

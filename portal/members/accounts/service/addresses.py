@@ -36,9 +36,9 @@ from portal.models import (
     domain_of,
 )
 from portal.platform import audit, mail, signals, tokens
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
+from portal.platform.double_submits import is_repeat
 from portal.platform.locks import lock
-from portal.platform.repeats import is_repeat
 
 ONE_OF_US = Sentence(
     N_("This person works for the cluster. Only an administrator of the portal marks their"
@@ -70,7 +70,7 @@ def claim_address(
     waiting = {claim.address: claim for claim in email_owners.claims(person.id)}
     if reason := addresses_rules.cannot_add(address, own_addresses | (waiting.keys() - {address})):
         raise Mistake("email", reason)
-    token = tokens.fresh()
+    token = tokens.new_secret()
     claim = waiting.get(address) or AddressClaim(person_id=person.id, address=address)
     claim.token_hash, claim.expires_at = tokens.digest(token), now + addresses_rules.VALID
     claim.created_at = now
@@ -201,7 +201,7 @@ def mark_unreachable(row: EmailAddress, refusal: str, *, actor: Actor, now: date
     row.delivery, row.unreachable_since, row.refusal = Delivery.UNREACHABLE, now, refusal[:500]
     if row.is_primary:
         signals.send(signals.ADDRESS_UNREACHABLE, row.person, now=now)
-    about = About(internal=False)
+    about = AuditContext(internal=False)
     audit.record(AddressAction.UNREACHABLE, row.person, actor=actor, now=now, about=about)
 
 

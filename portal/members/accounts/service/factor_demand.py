@@ -7,7 +7,7 @@ from portal.members.accounts import policy
 from portal.members.accounts.audit_actions import SecondFactorAction
 from portal.models import Actor, Cluster
 from portal.platform import audit, cluster
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.versions import require_version
 
 
@@ -31,6 +31,6 @@ def change_demand(
     if not demanded:
         row.factors_from = None
     row.factor_days = days
-    cluster.forget()
-    about = About(details={"demanded": demanded, "days": days})
+    cluster.forget_profile()
+    about = AuditContext(details={"demanded": demanded, "days": days})
     audit.record(SecondFactorAction.DEMAND_CHANGED, row, actor=actor, now=now, about=about)

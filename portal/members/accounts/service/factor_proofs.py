@@ -7,7 +7,7 @@ from uuid import UUID
 
 from sqlalchemy import Update, insert, update
 
-from portal.core.errors import Mistake, Refused, present
+from portal.core.errors import Mistake, Refused, require_found
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.audit_actions import SecondFactorAction
@@ -15,7 +15,7 @@ from portal.members.accounts.mails import factors as factors_mails
 from portal.members.accounts.queries import factors as factors_queries
 from portal.members.accounts.service import sessions
 from portal.members.accounts.service.accounts import owner_as_actor
-from portal.members.accounts.service.sessions import Entered, Visitor
+from portal.members.accounts.service.sessions import NewSession, Visitor
 from portal.members.accounts.workflow import REMOVAL
 from portal.models import (
     PORTAL,
@@ -30,7 +30,7 @@ from portal.models import (
     SignInWay,
 )
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.auth.sessions import rotate_token
 from portal.platform.database import separate_transaction, update_rows
 
@@ -121,7 +121,7 @@ def updates_one_row(statement: Update) -> bool:
 
 def enter_with_passkey(
     proof: FactorProof, visitor: Visitor, *, now: datetime, replacing: Actor | None = None
-) -> Entered:
+) -> NewSession:
     """Begin a session for somebody who showed a passkey: both factors at once."""
     person = db.session.get_one(Person, proof.person_id)
     consume_proof(proof, now=now)
@@ -132,7 +132,7 @@ def enter_with_passkey(
 
 def finish(
     session: LoginSession, proof: FactorProof, visitor: Visitor, *, now: datetime
-) -> Entered:
+) -> NewSession:
     """Take the second factor of somebody who showed the first."""
     if proof.kind is None or proof.person_id != session.person_id:
         raise Refused(USED)
@@ -147,10 +147,10 @@ def confirm(proof: FactorProof, *, actor: Actor, now: datetime) -> str:
     if proof.person_id != actor.id:
         raise Refused(USED)
     consume_proof(proof, now=now)
-    session = present(db.session.get(LoginSession, actor.session_id))
+    session = require_found(db.session.get(LoginSession, actor.session_id))
     session.proved_at = now
     token = rotate_token(session)
-    about = About(details={"factor": proof.kind.value if proof.kind else "password"})
+    about = AuditContext(details={"factor": proof.kind.value if proof.kind else "password"})
     audit.record(SecondFactorAction.CONFIRMED, session.person, actor=actor, now=now, about=about)
     return token
 
@@ -163,7 +163,7 @@ def withdraw_removal(person: Person, *, by: Actor | None = None, now: datetime) 
     actor = owner_as_actor(person)
     step = REMOVAL.make("withdraw", row, actor=actor, now=now)
     row.closed_at = now
-    about = About(step=step)
+    about = AuditContext(step=step)
     audit.record(SecondFactorAction.REMOVAL_WITHDRAWN, row, actor=by or actor, now=now, about=about)
 
 

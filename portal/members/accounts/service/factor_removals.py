@@ -28,7 +28,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.approvals import still_counts
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.auth.sessions import end_sessions
 from portal.platform.staff import people_who_work_on
 
@@ -58,7 +58,7 @@ def check_removal(row: FactorRemoval, note: str, *, actor: Actor, now: datetime)
     step = REMOVAL.make("check", row, actor=actor, now=now)
     row.checked_by_id, row.checked_at, row.check_note = actor.id, now, note
     mail.queue(*notify_owner(factors_mails.removal_checked(row.person)))
-    about = About(step=step, note=note, internal=True)
+    about = AuditContext(step=step, note=note, internal=True)
     audit.record(SecondFactorAction.REMOVAL_CHECKED, row, actor=actor, now=now, about=about)
 
 
@@ -75,7 +75,9 @@ def approve_removal(row: FactorRemoval, *, actor: Actor, now: datetime) -> bool:
     row.approved_by_id, row.closed_at = actor.id, now
     clear_factors(lock_person(row.person), now=now)
     mail.queue(*notify_owner(factors_mails.removal_done(row.person)))
-    audit.record(SecondFactorAction.REMOVAL_DONE, row, actor=actor, now=now, about=About(step=step))
+    audit.record(
+        SecondFactorAction.REMOVAL_DONE, row, actor=actor, now=now, about=AuditContext(step=step)
+    )
     return True
 
 
@@ -84,7 +86,7 @@ def check_anew(row: FactorRemoval, *, actor: Actor, now: datetime) -> None:
     step = REMOVAL.make("check_anew", row, actor=actor, now=now)
     row.checked_by = row.checked_at = None
     row.check_note = ""
-    about = About(step=step, internal=True)
+    about = AuditContext(step=step, internal=True)
     audit.record(SecondFactorAction.REMOVAL_UNCHECKED, row, actor=actor, now=now, about=about)
 
 
@@ -113,7 +115,7 @@ def decline_removal(row: FactorRemoval, note: str, *, actor: Actor, now: datetim
     step = REMOVAL.make("decline", row, actor=actor, now=now)
     row.closed_at = now
     mail.queue(*notify_owner(factors_mails.removal_declined(row.person)))
-    about = About(step=step, note=note, internal=True)
+    about = AuditContext(step=step, note=note, internal=True)
     audit.record(SecondFactorAction.REMOVAL_DECLINED, row, actor=actor, now=now, about=about)
 
 

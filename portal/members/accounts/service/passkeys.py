@@ -9,7 +9,7 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.audit_actions import SecondFactorAction
 from portal.members.accounts.mails import factors as factors_mails
-from portal.members.accounts.passkey_ceremonies import Registration
+from portal.members.accounts.passkey_ceremonies import NewPasskey
 from portal.members.accounts.queries import factors as factors_queries
 from portal.members.accounts.service.factor_locks import lock_person, update_factor_since
 from portal.members.accounts.service.factor_proofs import withdraw_removal
@@ -22,7 +22,7 @@ TAKEN = Sentence(N_("This passkey is part of an account already."))
 ENOUGH = Sentence(N_("You have as many passkeys as anybody may have. Remove one first."))
 
 
-def add_passkey(new: Registration, name: str, *, actor: Actor, now: datetime) -> Passkey:
+def add_passkey(new: NewPasskey, name: str, *, actor: Actor, now: datetime) -> Passkey:
     """Let somebody sign in with a passkey that their device made."""
     person = lock_person(db.session.get_one(Person, actor.id))
     if db.session.scalar(select(Passkey.id).where(Passkey.credential_id == new.credential_id)):

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from sqlalchemy import insert, select
 
-from portal.core.errors import Mistake, Refused, present
+from portal.core.errors import Mistake, Refused, require_found
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.mails import sessions
@@ -28,7 +28,7 @@ from portal.models import (
     TokenPurpose,
 )
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.auth.sessions import complete_session, end_sessions, open_session, rotate_token
 from portal.platform.database import separate_transaction
 
@@ -58,7 +58,7 @@ class Visitor:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Entered:
+class NewSession:
     """A session that has begun: whose it is, and the secret for the browser.
 
     One that is `half` opens nothing until the second factor is shown.
@@ -71,7 +71,7 @@ class Entered:
 
 def sign_in(
     proof: Proof, visitor: Visitor, *, now: datetime, replacing: Actor | None = None
-) -> Entered:
+) -> NewSession:
     """Begin a session for somebody who showed their password; the browser's old one ends."""
     person = db.session.get_one(Person, proof.person_id)
     if person.password_hash != proof.password_hash or person.state is not PersonState.ACTIVE:
@@ -88,7 +88,7 @@ def enter(
     visitor: Visitor,
     now: datetime,
     replacing: Actor | None = None,
-) -> Entered:
+) -> NewSession:
     """Begin a session for somebody who proved who they are in one of the ways that there are.
 
     Whoever has a second factor shows it next; a passkey is both at once. The session that the
@@ -109,24 +109,24 @@ def enter(
         now=now,
     )
     if half:
-        about = About(details={"way": way.value})
+        about = AuditContext(details={"way": way.value})
         audit.record(
             MemberAction.HALF_WAY, person, actor=owner_as_actor(person), now=now, about=about
         )
     else:
         record_sign_in(person, before, way=way, visitor=visitor, now=now)
-    return Entered(person=person, token=token, half=half)
+    return NewSession(person=person, token=token, half=half)
 
 
 def accept_second_factor(
     session: LoginSession, factor: FactorKind, *, visitor: Visitor, now: datetime
-) -> Entered:
+) -> NewSession:
     """Take the second factor of somebody who showed the first; the session gets another token."""
     person, before = session.person, last_sign_in(session.person)
     complete_session(session, person, factor=factor, now=now)
     token = rotate_token(session)
     record_sign_in(person, before, way=session.way, visitor=visitor, now=now, factor=factor)
-    return Entered(person=person, token=token)
+    return NewSession(person=person, token=token)
 
 
 def abandon_session(session: LoginSession, *, now: datetime) -> None:
@@ -156,7 +156,7 @@ def record_sign_in(
     that nobody looks after must not be able to make it their own.
     """
     actor = owner_as_actor(person)
-    about = About(details={"way": way.value} | ({"factor": factor.value} if factor else {}))
+    about = AuditContext(details={"way": way.value} | ({"factor": factor.value} if factor else {}))
     audit.record(MemberAction.SIGNED_IN, person, actor=actor, now=now, about=about)
     if before is None:
         return
@@ -234,9 +234,9 @@ def act_for(organisation_id: UUID, *, actor: Actor, now: datetime) -> None:
     """Choose the organisation that somebody acts for in this browser. Their own ones only."""
     if not actor.belongs_to(organisation_id):
         raise Refused(Sentence(N_("You do not belong to this organisation any more.")))
-    session = present(db.session.get(LoginSession, actor.session_id))
+    session = require_found(db.session.get(LoginSession, actor.session_id))
     session.acting_id = organisation_id
-    about = About(details={"organisation": str(organisation_id)})
+    about = AuditContext(details={"organisation": str(organisation_id)})
     audit.record(MemberAction.ACTED_FOR, session.person, actor=actor, now=now, about=about)
 
 

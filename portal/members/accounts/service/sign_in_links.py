@@ -22,8 +22,8 @@ from portal.members.accounts.service import sessions
 from portal.members.accounts.service.accounts import owner_as_actor
 from portal.models import Actor, IssuerIdentity, Person, SignInLink, SignInWay, UsedAnswer
 from portal.platform import audit, jobs, mail, tokens
-from portal.platform.audit import About
-from portal.platform.repeats import is_repeat
+from portal.platform.audit import AuditContext
+from portal.platform.double_submits import is_repeat
 
 SEND_LINK = "members.send_sign_in_link"
 
@@ -45,7 +45,7 @@ def send_link(email: str, *, browser: str, after: str, key: UUID, now: datetime)
     person = sign_in_links_queries.active_holder(email)
     if person is None or db.session.get(SignInLink, key) is not None:
         return
-    secret = tokens.fresh()
+    secret = tokens.new_secret()
     row = SignInLink(
         id=key,
         person=person,
@@ -75,7 +75,7 @@ def enter_by_link(
     now: datetime,
     replacing: Actor | None = None,
     language: str | None = None,
-) -> sessions.Entered:
+) -> sessions.NewSession:
     """Begin a session by a link, which is used up with all others of its person.
 
     The `language` that a newcomer chose replaces the guess of whoever added them.
@@ -112,7 +112,7 @@ def enter_by_issuer(
     visitor: sessions.Visitor,
     now: datetime,
     replacing: Actor | None = None,
-) -> sessions.Entered:
+) -> sessions.NewSession:
     """Begin a session for a linked identity. It counts as one factor."""
     identity.last_used_at = now
     way = SignInWay.ISSUER
@@ -136,7 +136,7 @@ def link_identity(vouched: IssuerClaims, issuer: Issuer, *, actor: Actor, now: d
     )
     db.session.add(row)
     mail.queue(sign_in_links_mails.identity_linked(person, issuer.name))
-    about = About(details={"part": issuer.name})
+    about = AuditContext(details={"part": issuer.name})
     audit.record(SignInAction.LINKED, person, actor=actor, now=now, about=about)
 
 
@@ -147,7 +147,7 @@ def unlink_identity(identity: IssuerIdentity, name: str, *, actor: Actor, now: d
         raise Refused(reason)
     db.session.delete(identity)
     mail.queue(sign_in_links_mails.identity_unlinked(person, name))
-    about = About(details={"part": name})
+    about = AuditContext(details={"part": name})
     audit.record(SignInAction.UNLINKED, person, actor=actor, now=now, about=about)
 
 

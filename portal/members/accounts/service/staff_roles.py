@@ -17,10 +17,10 @@ from portal.members.accounts.workflow import PERSON
 from portal.members.audit_actions import MemberAction
 from portal.models import PORTAL, Actor, LoginSession, Person, PersonState, StaffGrant, StaffRole
 from portal.platform import audit, mail, signals
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.auth.sessions import ABSOLUTE_FOR_STAFF, end_sessions
-from portal.platform.newcomers import BLOCKED, InvitedPerson, find_or_make, lead_to
-from portal.platform.repeats import is_repeat
+from portal.platform.double_submits import is_repeat
+from portal.platform.invitees import BLOCKED, InvitedPerson, find_or_make, lead_to
 
 LAST = Sentence(
     N_("This is the last administrator of the portal. Make somebody else administrator first.")
@@ -104,9 +104,9 @@ def end_grant(row: StaffGrant, *, actor: Actor, now: datetime) -> None:
     )
 
 
-def grant_audit_context(role: StaffRole) -> About:
+def grant_audit_context(role: StaffRole) -> AuditContext:
     """Return what a timeline tells of a staff role."""
-    return About(details={"role": role.value})
+    return AuditContext(details={"role": role.value})
 
 
 def guard_last(person: Person, role: StaffRole) -> None:
@@ -145,7 +145,7 @@ def block(person: Person, *, actor: Actor, now: datetime) -> None:
     revoke_mailed_links(person.id, now=now)
     end_sessions(person.id, now=now, reason="blocked")
     signals.send(PERSON_BLOCKED, person, now=now)
-    audit.record(MemberAction.BLOCKED, person, actor=actor, now=now, about=About(step=step))
+    audit.record(MemberAction.BLOCKED, person, actor=actor, now=now, about=AuditContext(step=step))
 
 
 def unblock(person: Person, *, actor: Actor, now: datetime) -> None:
@@ -153,7 +153,9 @@ def unblock(person: Person, *, actor: Actor, now: datetime) -> None:
     step = PERSON.make("unblock", person, actor=actor, now=now)
     signals.send(PERSON_UNBLOCKED, person, actor=actor, now=now)
     signals.send(signals.ADDRESS_PROVEN, person, now=now)  # for what was booked for it meanwhile
-    audit.record(MemberAction.UNBLOCKED, person, actor=actor, now=now, about=About(step=step))
+    audit.record(
+        MemberAction.UNBLOCKED, person, actor=actor, now=now, about=AuditContext(step=step)
+    )
 
 
 def record_unlock(person: Person, *, actor: Actor, now: datetime) -> None:

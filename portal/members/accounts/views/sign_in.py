@@ -51,7 +51,7 @@ def current_visitor(person_id: UUID) -> sessions.Visitor:
     )
 
 
-def start_browser_session(entered: sessions.Entered) -> BaseResponse:
+def start_browser_session(entered: sessions.NewSession) -> BaseResponse:
     """Give the browser its session; one that is half leads to where the second factor is asked."""
     if entered.half:
         store_half_session(entered.token)
@@ -60,7 +60,7 @@ def start_browser_session(entered: sessions.Entered) -> BaseResponse:
     return redirect_after_sign_in(entered)
 
 
-def redirect_after_sign_in(entered: sessions.Entered) -> Response:
+def redirect_after_sign_in(entered: sessions.NewSession) -> Response:
     """Send somebody to where they wanted, in their language, from a browser that we know again."""
     for address in email_owners.unreachable_addresses(entered.person.id):
         message = _("We cannot reach you at %(email)s: our letters come back.", email=address)

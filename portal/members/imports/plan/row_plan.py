@@ -84,7 +84,7 @@ def in_sentence(value: object) -> object:
     return Sentence(label) if label else value
 
 
-def differs(key: str, before: object, after: object) -> bool:
+def values_differ(key: str, before: object, after: object) -> bool:
     """Tell whether two values of a field differ by more than their spelling."""
     spelling: Callable[[str], str] = SPELLINGS.get(key, str)
     return spelling(str(before)) != spelling(str(after))

@@ -15,7 +15,7 @@ from portal.members.imports.plan.existing_records import (
     load_records,
 )
 from portal.members.imports.plan.memberships import plan_membership
-from portal.members.imports.plan.row_plan import PersonPlan, Plan, differs, in_sentence
+from portal.members.imports.plan.row_plan import PersonPlan, Plan, in_sentence, values_differ
 from portal.members.imports.reader.company_register import added_facts
 from portal.members.imports.reader.fields import INVOICE_FIELDS, ORGANISATION_FACTS, PERSON_FACTS
 from portal.members.imports.reader.values import RowValues, Settings
@@ -119,9 +119,9 @@ def is_left_out(values: RowValues, records: Records, *, defaults: Settings) -> b
 
 def find_contradictions(plan: Plan) -> None:
     """Note where a row says something else than one before it."""
-    for about, value in statements(plan):
+    for about, value in stated_values(plan):
         row, other = plan.records.stated.get(about, (0, value))
-        if differs(about[-1], other, value):
+        if values_differ(about[-1], other, value):
             values = {"row": row, "other": in_sentence(other)}
             plan.add_error(about[-1], Sentence(CONTRADICTS, values))
 
@@ -147,12 +147,12 @@ def update_records(plan: Plan) -> None:
             who = person.record.id or person.record.email
             company.acting.pop(who, None)
             if person.role[0] in ACTING:
-                company.acting[who] = acts(person, company)
-    for about, value in statements(plan):
+                company.acting[who] = gives_acting_role(person, company)
+    for about, value in stated_values(plan):
         records.stated.setdefault(about, (plan.values.number, value))
 
 
-def statements(plan: Plan) -> Iterator[tuple[tuple[Any, ...], Any]]:
+def stated_values(plan: Plan) -> Iterator[tuple[tuple[Any, ...], Any]]:
     """Return what a row says of whom: whom it is about, the field, the value."""
     if plan.company:
         for key in (ORGANISATION_FACTS + INVOICE_FIELDS) & plan.values.fields.keys():
@@ -248,9 +248,11 @@ def plan_changes(plan: Plan, company: OrganisationRecord) -> None:
     """See what a row says else of an organisation that is here."""
     fields = plan.values.fields
     for key in ORGANISATION_FACTS:
-        if key not in fields or not differs(key, company.facts[key], fields[key]):
+        if key not in fields or not values_differ(key, company.facts[key], fields[key]):
             continue
-        if key == "display_name" and not differs(key, company.facts["legal_name"], fields[key]):
+        if key == "display_name" and not values_differ(
+            key, company.facts["legal_name"], fields[key]
+        ):
             continue  # it is called by its full name, which says nothing against the short one
         plan.facts[key] = fields[key]
         plan.add_change(company.name, key, company.facts[key], after=fields[key])
@@ -321,7 +323,7 @@ def change_person(plan: Plan, record: PersonRecord, fields: Mapping[str, Any]) -
         return None
     facts = {}
     for key in PERSON_FACTS:
-        if key in fields and not record.own and differs(key, record.facts[key], fields[key]):
+        if key in fields and not record.own and values_differ(key, record.facts[key], fields[key]):
             facts[key] = fields[key]
             plan.add_change(here, key, record.facts[key], after=fields[key])
     return PersonPlan(record=record, facts=facts, fields=fields)
@@ -338,11 +340,13 @@ def usual_role(plan: Plan, company: OrganisationRecord) -> str:
     chosen = str(plan.defaults["role"])
     if chosen != FIRST:
         return chosen
-    acting = company.is_represented or any(acts(person, company) for person in plan.people)
+    acting = company.is_represented or any(
+        gives_acting_role(person, company) for person in plan.people
+    )
     return AffiliationRole.MEMBER if acting else AffiliationRole.ADMINISTRATOR
 
 
-def acts(person: PersonPlan, company: OrganisationRecord) -> bool:
+def gives_acting_role(person: PersonPlan, company: OrganisationRecord) -> bool:
     """Tell whether a row makes somebody act for an organisation who is not its own address."""
     own = person.record.facts["person_name"] == company.name
     return person.role is not None and person.role[0] in ACTING and not own

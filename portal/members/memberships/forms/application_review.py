@@ -15,7 +15,7 @@ from portal.models import MembershipApplication
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
 from portal.web.forms.fields import DayField
-from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.form import BlankForm, Form, VersionedForm
 from portal.web.forms.reasons import ReasonInBothLanguages
 
 #: What is offered when somebody puts an application off.
@@ -70,7 +70,7 @@ class ApproveForm(Form):
         return form
 
 
-class DeclineForm(Edited, ReasonInBothLanguages):
+class DeclineForm(VersionedForm, ReasonInBothLanguages):
     """Why an application is declined."""
 
     reason = text_field(

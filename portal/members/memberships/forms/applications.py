@@ -25,7 +25,7 @@ from portal.platform.language import localized_text, translate_sentence
 from portal.platform.money import amount
 from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.choices import keep_choice
-from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.form import BlankForm, Form, VersionedForm
 
 WHY = 2000
 
@@ -93,7 +93,7 @@ class InvoiceFields(Form):
     )
 
 
-class InvoicesForm(Edited, InvoiceFields):
+class InvoicesForm(VersionedForm, InvoiceFields):
     """Where the invoices of an existing member go."""
 
     def words(self) -> dict[str, str]:
@@ -103,7 +103,7 @@ class InvoicesForm(Edited, InvoiceFields):
         }
 
 
-class DraftForm(Edited, InvoiceFields):
+class DraftForm(VersionedForm, InvoiceFields):
     """The questions of an application. A draft may leave them empty."""
 
     tier = SelectField(

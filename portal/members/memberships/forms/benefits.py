@@ -16,7 +16,7 @@ from portal.models import Benefit, BenefitYear, Membership, MembershipTier
 from portal.platform import cluster
 from portal.platform.auth.who import request_time
 from portal.platform.language import localized_text
-from portal.web.forms.fields import Between, NewKey, WholeField
+from portal.web.forms.fields import InRange, NewKey, WholeField
 from portal.web.forms.form import EditedVersion, Form
 from portal.web.forms.words import WordField, choices
 
@@ -36,7 +36,7 @@ class BenefitForm(Form):
     )
     label_en = line_field(_("Name in English"), InputRequired(_("Write a name.")))
     label_nb = line_field(_("Name in Norwegian"), InputRequired(_("Write a name.")))
-    quantity = WholeField(_("How much"), [InputRequired(WRITE_NUMBER), Between(1, 100_000)])
+    quantity = WholeField(_("How much"), [InputRequired(WRITE_NUMBER), InRange(1, 100_000)])
     unit_en = line_field(
         _("Of what, in English"), most=40, description=_("Such as “tickets” or “hours”.")
     )
@@ -48,7 +48,7 @@ class BenefitForm(Form):
         coerce=WordField(BenefitYear),
     )
     rank = WholeField(
-        _("Place in the list"), [InputRequired(WRITE_NUMBER), Between(1, 99)], default=1
+        _("Place in the list"), [InputRequired(WRITE_NUMBER), InRange(1, 99)], default=1
     )
     withdrawn = BooleanField(_("Not promised any more"))
 
@@ -83,7 +83,7 @@ class UseForm(Form):
     used_on = day_field(_("Day"))
     quantity = WholeField(
         _("How much"),
-        [InputRequired(WRITE_NUMBER), Between(1, 100_000)],
+        [InputRequired(WRITE_NUMBER), InRange(1, 100_000)],
         default=1,
     )
     reference = line_field(

@@ -8,7 +8,7 @@ from wtforms import BooleanField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, Optional, Regexp, ValidationError
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.members.accounts.forms.fields import line_field, text_field
 from portal.members.memberships.rules.applications import first_period
 from portal.members.memberships.service import tiers as tiers_service
@@ -17,7 +17,7 @@ from portal.models import EndReason, Membership, MembershipTier, MembershipYear,
 from portal.platform import cluster
 from portal.platform.auth.who import request_time
 from portal.platform.language import localized_text
-from portal.web.forms.fields import Between, DayField, Label, Validator, WholeField
+from portal.web.forms.fields import DayField, InRange, Label, Validator, WholeField
 from portal.web.forms.form import EditedVersion, Form
 from portal.web.forms.words import WordField, choices
 
@@ -65,7 +65,7 @@ class PeriodForm(Form):
 
     def chosen_end(self, ends_on: date | None = None) -> date:
         """Return the first day after: as typed, or the tier's, but none past a last day."""
-        from_on, typed = present(self.from_on.data), self.to_on.data
+        from_on, typed = require_found(self.from_on.data), self.to_on.data
         usual = first_period(self.chosen_tier().year, from_on)[1]
         return typed or (min(usual, ends_on) if ends_on and ends_on > from_on else usual)
 
@@ -151,7 +151,7 @@ class TierForm(Form):
     name_nb = line_field(_("Name in Norwegian"), InputRequired(_("Write a name.")))
     rank = WholeField(
         _("Place in the list"),
-        [InputRequired(_("Write a number.")), Between(1, 99)],
+        [InputRequired(_("Write a number.")), InRange(1, 99)],
         default=rank_of_newest,
         description=_(
             "1 is the highest. Members read the news for every kind in the same place or further"
@@ -166,12 +166,12 @@ class TierForm(Form):
     about_nb = text_field(_("Who it is for, in Norwegian"), most=600)
     seats = WholeField(
         _("People who may take part"),
-        [Optional(), Between(1, 9999)],
+        [Optional(), InRange(1, 9999)],
         description=_("Left empty, there is no limit."),
     )
     votes = WholeField(
         _("Votes in the members’ assembly"),
-        [InputRequired(_("Write a number.")), Between(0, 99)],
+        [InputRequired(_("Write a number.")), InRange(0, 99)],
         description=_(
             "More than one counts only where the terms of membership count votes by kind."
         ),

@@ -12,8 +12,8 @@ from portal.members.memberships.service.prices import PriceTerms, PromiseTerms
 from portal.models import PriceBand, TierPrice, VatCode
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.cluster import today
-from portal.web.forms.fields import Between, DayField, WholeField
-from portal.web.forms.form import Edited, Form
+from portal.web.forms.fields import DayField, InRange, WholeField
+from portal.web.forms.form import Form, VersionedForm
 from portal.web.forms.words import WordField, choices
 from portal.web.money import KronerField
 
@@ -85,17 +85,17 @@ class EndPriceForm(Form):
         return form
 
 
-class PromiseForm(Edited, Form):
+class PromiseForm(VersionedForm, Form):
     """What is promised to those who would like to join."""
 
     promised_days = WholeField(
         _("They have an answer within so many days"),
-        [InputRequired(_("Write a number.")), Between(1, 365)],
+        [InputRequired(_("Write a number.")), InRange(1, 365)],
         description=_("Counted from the day on which an application is sent."),
     )
     answer_days = WholeField(
         _("They may take so many days to answer a question"),
-        [InputRequired(_("Write a number.")), Between(15, 365)],
+        [InputRequired(_("Write a number.")), InRange(15, 365)],
         description=_("After that the application is taken as withdrawn. They are reminded."),
     )
     who_en = text_field(_("Who can join, in English"), most=1000)

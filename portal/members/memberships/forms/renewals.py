@@ -14,10 +14,10 @@ from portal.platform import cluster
 from portal.platform.auth.who import request_time
 from portal.platform.language import localized_text
 from portal.web.forms.fields import NewKey
-from portal.web.forms.form import Edited, Form
+from portal.web.forms.form import Form, VersionedForm
 
 
-class StartForm(Edited, Form):
+class StartForm(VersionedForm, Form):
     """Start a run as it was shown."""
 
 

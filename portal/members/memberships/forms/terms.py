@@ -23,7 +23,7 @@ from portal.models import (
 from portal.platform import cluster
 from portal.platform.auth.who import request_time
 from portal.platform.language import localized_text
-from portal.web.forms.fields import Between, WholeField
+from portal.web.forms.fields import InRange, WholeField
 from portal.web.forms.form import BlankForm, EditedVersion, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.words import WordField, choices
@@ -114,12 +114,12 @@ class TermsForm(Form):
     edited_version = EditedVersion()
     grace_days = WholeField(
         _("Days of grace"),
-        [InputRequired(WRITE_NUMBER), Between(0, 365)],
+        [InputRequired(WRITE_NUMBER), InRange(0, 365)],
         description=_("For so long after its last day a membership that was not renewed counts."),
     )
     reinstatement_months = WholeField(
         _("Months in which a lapsed member may come back"),
-        [InputRequired(WRITE_NUMBER), Between(0, 120)],
+        [InputRequired(WRITE_NUMBER), InRange(0, 120)],
         description=_("With the same number; who comes later gets a new one."),
     )
     resignation = SelectField(
@@ -130,7 +130,7 @@ class TermsForm(Form):
     )
     notice_months = WholeField(
         _("Months of notice"),
-        [InputRequired(WRITE_NUMBER), Between(0, 24)],
+        [InputRequired(WRITE_NUMBER), InRange(0, 24)],
         description=_("Only where notice takes effect after them."),
     )
     votes_counted = SelectField(

@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import Row, Select, and_, exists, or_, select, tuple_
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.members.audit_actions import MemberAction
 from portal.models import (
@@ -40,7 +40,7 @@ LONGEST = 1000
 def application(id: UUID, *, actor: Actor) -> MembershipApplication:
     """Find an application for membership."""
     rows = MembershipApplication.visible_to(actor).where(MembershipApplication.id == id)
-    return present(
+    return require_found(
         db.session.scalar(
             rows.options(
                 joinedload(MembershipApplication.organisation),
@@ -179,7 +179,7 @@ def organisation(id: UUID, *, actor: Actor) -> Organisation:
     rows = Organisation.visible_to(actor).where(
         Organisation.id == id, Organisation.id.in_(actor.represented_ids)
     )
-    return present(db.session.scalar(rows))
+    return require_found(db.session.scalar(rows))
 
 
 def terms_in_force() -> UUID | None:

@@ -19,7 +19,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import aliased, joinedload, selectinload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.members.memberships.queries.status_changes import former_suspensions
 from portal.members.memberships.rules import periods
@@ -233,7 +233,7 @@ def benefits(tier: MembershipTier) -> Sequence[Benefit]:
 def benefit(id: UUID, *, actor: Actor) -> Benefit:
     """Find a benefit."""
     rows = Benefit.visible_to(actor).where(Benefit.id == id)
-    return present(db.session.scalar(rows.options(joinedload(Benefit.tier))))
+    return require_found(db.session.scalar(rows.options(joinedload(Benefit.tier))))
 
 
 def benefit_use(slug: str, id: UUID, *, actor: Actor) -> BenefitUse:
@@ -245,4 +245,4 @@ def benefit_use(slug: str, id: UUID, *, actor: Actor) -> BenefitUse:
         .where(BenefitUse.id == id, Organisation.slug == slug)
     )
     with_all = rows.options(joinedload(BenefitUse.membership), joinedload(BenefitUse.benefit))
-    return present(db.session.scalar(with_all))
+    return require_found(db.session.scalar(with_all))

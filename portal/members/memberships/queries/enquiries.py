@@ -4,7 +4,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -30,4 +30,4 @@ def enquiries(everything: bool, mark: str | None, *, actor: Actor) -> PageOfRows
 def enquiry(id: UUID, *, actor: Actor) -> MembershipEnquiry:
     """Find an enquiry."""
     rows = MembershipEnquiry.visible_to(actor).where(MembershipEnquiry.id == id)
-    return present(db.session.scalar(rows.options(joinedload(MembershipEnquiry.handled_by))))
+    return require_found(db.session.scalar(rows.options(joinedload(MembershipEnquiry.handled_by))))

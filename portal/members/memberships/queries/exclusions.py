@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Row, select
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -32,7 +32,9 @@ def exclusion(id: UUID, *, actor: Actor) -> Exclusion:
     """Find an exclusion that was proposed."""
     rows = Exclusion.visible_to(actor).where(Exclusion.id == id)
     organisation = joinedload(Exclusion.membership).joinedload(Membership.organisation)
-    return present(db.session.scalar(rows.options(organisation, joinedload(Exclusion.proposed_by))))
+    return require_found(
+        db.session.scalar(rows.options(organisation, joinedload(Exclusion.proposed_by)))
+    )
 
 
 def proposed_exclusions(*, actor: Actor) -> Sequence[Row[UUID, datetime, date, str, str]]:

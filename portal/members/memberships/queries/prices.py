@@ -9,7 +9,7 @@ from uuid import UUID
 from sqlalchemy import String, exists, or_, select, true, type_coerce
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -35,7 +35,7 @@ class TierOffers:
     benefits: Mapping[UUID, Sequence[Benefit]]
 
 
-def promise() -> JoiningTerms:
+def joining_terms() -> JoiningTerms:
     """Return what is promised to those who would like to join."""
     return db.session.scalar(select(JoiningTerms)) or default_promise()
 
@@ -106,7 +106,7 @@ def prices_beside(price: TierPrice) -> Sequence[TierPrice]:
 def price(id: UUID, *, actor: Actor) -> TierPrice:
     """Find a price."""
     rows = TierPrice.visible_to(actor).where(TierPrice.id == id)
-    return present(db.session.scalar(rows.options(joinedload(TierPrice.tier))))
+    return require_found(db.session.scalar(rows.options(joinedload(TierPrice.tier))))
 
 
 def is_used(price: TierPrice) -> bool:

@@ -21,7 +21,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import InstrumentedAttribute, aliased, joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.members.desk_query import TaskQuery
 from portal.models import (
@@ -134,7 +134,7 @@ def select_due(*, now: datetime) -> TaskQuery:
 def run(id: UUID, *, actor: Actor) -> RenewalRun:
     """Find a run of renewals."""
     rows = RenewalRun.visible_to(actor).where(RenewalRun.id == id)
-    return present(
+    return require_found(
         db.session.scalar(rows.options(joinedload(RenewalRun.tier), joinedload(RenewalRun.made_by)))
     )
 
@@ -266,7 +266,7 @@ def prices_now(lines: Sequence[RenewalLine]) -> Mapping[UUID, tuple[int | None, 
 def renewal_line(id: UUID, line_id: UUID, *, actor: Actor) -> RenewalLine:
     """Find a line of a run."""
     rows = RenewalLine.visible_to(actor).where(RenewalLine.id == line_id, RenewalLine.run_id == id)
-    return present(
+    return require_found(
         db.session.scalar(
             rows.options(joinedload(RenewalLine.run), joinedload(RenewalLine.organisation))
         )

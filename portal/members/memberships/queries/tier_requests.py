@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import Select, String, or_, select, type_coerce
 from sqlalchemy.orm import contains_eager, joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -49,7 +49,7 @@ def with_details(rows: Select[TierRequest]) -> TierRequest:
         joinedload(TierRequest.asked_by),
         joinedload(TierRequest.first_approved_by),
     )
-    return present(db.session.scalar(with_all))
+    return require_found(db.session.scalar(with_all))
 
 
 def latest_request(membership: Membership, *, actor: Actor | None = None) -> TierRequest | None:

@@ -4,7 +4,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import joinedload, selectinload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.members.organisations.queries.organisations import (
     membership_of,
@@ -24,7 +24,7 @@ from portal.platform.cluster import today
 
 def tier(id: UUID, *, actor: Actor) -> MembershipTier:
     """Find a kind of membership."""
-    return present(db.session.get(MembershipTier, id))
+    return require_found(db.session.get(MembershipTier, id))
 
 
 def membership(slug: str, *, actor: Actor) -> Membership:
@@ -38,7 +38,7 @@ def membership(slug: str, *, actor: Actor) -> Membership:
         .limit(1)
         .options(selectinload(Membership.periods), joinedload(Membership.organisation))
     )
-    return present(db.session.scalar(rows))
+    return require_found(db.session.scalar(rows))
 
 
 def membership_with_period(slug: str, period_id: UUID, *, actor: Actor) -> Membership:
@@ -52,4 +52,4 @@ def membership_with_period(slug: str, period_id: UUID, *, actor: Actor) -> Membe
 
 def last_membership(slug: str, *, actor: Actor) -> Membership:
     """Find the membership of an organisation, also one that is over."""
-    return present(membership_of(own_organisation(slug, actor=actor).id, actor=actor))
+    return require_found(membership_of(own_organisation(slug, actor=actor).id, actor=actor))

@@ -98,7 +98,7 @@ def assign(row: MembershipApplication, handler: Person, *, actor: Actor, now: da
 
 def ask(row: MembershipApplication, question: str, *, actor: Actor, now: datetime) -> None:
     """Put a question to the applicants. An approval that waits for a second is taken back."""
-    answer_days = prices.promise().answer_days
+    answer_days = prices.joining_terms().answer_days
     lock_for_staff(row, actor=actor, now=now)
     step = JOINING.make("ask", row, actor=actor, now=now)
     void_first_approval(row)
@@ -168,7 +168,7 @@ def resume(
         require_no_request(row.organisation, RENEWS_INSTEAD)
     step = JOINING.make("resume", row, actor=actor, now=now)
     row.deferred_until = row.decided_at = row.decided_by_id = None
-    row.promised_at = now + timedelta(days=prices.promise().promised_days)
+    row.promised_at = now + timedelta(days=prices.joining_terms().promised_days)
     if declined:
         row.reason, row.reminded_at = "", None
         row.save_reason(None)
@@ -223,7 +223,7 @@ def why_not_second(row: MembershipApplication, *, actor: Actor) -> Sentence | No
 
 def waits_for_first(row: MembershipApplication, *, now: datetime) -> bool:
     """Tell whether two have to approve, and no valid first approval exists."""
-    two = applications_rules.needs_two(row.tier, always=prices.promise().two_approve)
+    two = applications_rules.needs_two(row.tier, always=prices.joining_terms().two_approve)
     return two and not still_counts(
         row.first_approved_by_id, policy.handles_application, row, now=now
     )
@@ -246,7 +246,7 @@ def require_same_start(row: MembershipApplication, from_on: date) -> None:
 
 def approve_first(row: MembershipApplication, *, actor: Actor, now: datetime) -> None:
     """Record the first of two approvals, and ask colleagues for the second."""
-    promised_days = prices.promise().promised_days
+    promised_days = prices.joining_terms().promised_days
     step = JOINING.make("approve_first", row, actor=actor, now=now)
     if row.deferred_until:
         row.promised_at = now + timedelta(days=promised_days)
@@ -306,7 +306,7 @@ def decline(
     row.answer_by = row.deferred_until = None
     row.decided_at, row.decided_by_id, row.reason = now, actor.id, reason
     row.save_reason(by_language)
-    quotation, appeal = row.quote_reason(reason), appeal_of(prices.promise())
+    quotation, appeal = row.quote_reason(reason), appeal_of(prices.joining_terms())
     mail.queue(
         *applications_mails.application_declined(
             row, applicant_recipients(row), reason=quotation, appeal=appeal

@@ -11,7 +11,7 @@ from portal.members.memberships.rules.applications import is_late
 from portal.members.organisations.service import affiliations
 from portal.models import MembershipApplication, Person, ResultRow, StaffRole
 from portal.models.members.people import is_notified
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import end_of_day
 from portal.platform.organisations import BINDING
 from portal.platform.staff import people_who_work_on
@@ -59,10 +59,10 @@ def impartial_staff(row: MembershipApplication, role: StaffRole, *, now: datetim
 
 def audit_context(
     row: MembershipApplication, *, step: Step | None = None, note: str = "", internal: bool = False
-) -> About:
+) -> AuditContext:
     """Return what timelines tell; the organisation's names the application by its reference."""
     db.session.flush()  # a new one has its organisation's id only then
-    return About(
+    return AuditContext(
         organisation_id=row.organisation_id,
         step=step,
         note=note,

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from sqlalchemy import select
 
-from portal.core.errors import Mistake, NotAllowed, Refused, present
+from portal.core.errors import Mistake, NotAllowed, Refused, require_found
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.audit_actions import MemberAction
@@ -45,7 +45,7 @@ from portal.models import (
     TierPrice,
 )
 from portal.platform import audit, cluster, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.counters import take_next_number
 from portal.platform.organisations import require_unmerged
@@ -205,10 +205,10 @@ def submit(
     require_no_membership(row.organisation, actor=actor, now=now)
     require_no_request(row.organisation)
     seats.require_seats_for_people(row.organisation_id, row.tier)
-    promise, day, offer = prices.promise(), today(now=now), offer_to(row, now=now)
+    promise, day, offer = prices.joining_terms(), today(now=now), offer_to(row, now=now)
     if shown not in (None, offer.mark):
         raise Mistake("accepts", OTHER_OFFER)
-    size, price, terms = row.organisation.size, offer.price, present(offer.revision_id)
+    size, price, terms = row.organisation.size, offer.price, require_found(offer.revision_id)
     number = take_next_number(f"joining:{day.year}")
     step = JOINING.make("submit", row, actor=actor, now=now)
     row.reference = f"JOIN-{day.year}-{number:04}"
@@ -234,7 +234,7 @@ def answer(row: MembershipApplication, text: str, *, actor: Actor, now: datetime
     lock_application(row)
     step = JOINING.make("answer", row, actor=actor, now=now)
     row.answer_by = row.reminded_at = None
-    again = now + timedelta(days=prices.promise().promised_days)
+    again = now + timedelta(days=prices.joining_terms().promised_days)
     row.promised_at = max(row.promised_at or again, again)
     db.session.add(
         JoiningMessage(
@@ -327,7 +327,7 @@ def confirm_applicant(organisation: Organisation, *, actor: Actor, now: datetime
     if organisation.confirmed_at is not None:
         return
     organisation.confirmed_at, organisation.confirmed_by_id = now, actor.id
-    about = About(organisation_id=organisation.id)
+    about = AuditContext(organisation_id=organisation.id)
     audit.record(
         MemberAction.ORGANISATION_CONFIRMED, organisation, actor=actor, now=now, about=about
     )

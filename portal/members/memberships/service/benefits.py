@@ -26,7 +26,7 @@ from portal.models import (
     MembershipTier,
 )
 from portal.platform import audit, cluster
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.signals import GivenHelp
 from portal.platform.versions import require_version
 
@@ -81,7 +81,7 @@ def add_benefit(
         raise Mistake("key", TAKEN)
     row = Benefit(tier_id=tier.id, key=key, created_at=now, **asdict(promise))
     db.session.add(row)
-    about = About(details=audit.in_both("title", Bilingual.of(promise, "label")))
+    about = AuditContext(details=audit.in_both("title", Bilingual.of(promise, "label")))
     audit.record(MembershipAction.BENEFIT_ADDED, row, actor=actor, now=now, about=about)
     return row
 
@@ -105,7 +105,7 @@ def change_benefit(
         setattr(benefit, name, value)
     if withdrawn != was_withdrawn:
         benefit.withdrawn_on = cluster.today(now=now) if withdrawn else None
-    about = About(details=audit.in_both("title", Bilingual.of(promise, "label")))
+    about = AuditContext(details=audit.in_both("title", Bilingual.of(promise, "label")))
     audit.record(MembershipAction.BENEFIT_CHANGED, benefit, actor=actor, now=now, about=about)
 
 
@@ -301,5 +301,7 @@ def record(
 ) -> None:
     """Write what was used in the timelines of the membership and of its organisation."""
     used = Bilingual(f"{benefit.label_en} × {quantity}", f"{benefit.label_nb} × {quantity}")
-    about = About(organisation_id=membership.organisation_id, details=audit.in_both("part", used))
+    about = AuditContext(
+        organisation_id=membership.organisation_id, details=audit.in_both("part", used)
+    )
     audit.record(action, membership, actor=actor, now=now, about=about)

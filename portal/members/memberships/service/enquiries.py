@@ -12,7 +12,7 @@ from portal.members.memberships.mails import enquiries
 from portal.members.memberships.workflow import ENQUIRY
 from portal.models import PORTAL, Actor, MembershipEnquiry, StaffRole
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.staff import people_who_work_on
 
 ACTIONS = {
@@ -59,5 +59,5 @@ def handle_enquiry(
     step = ENQUIRY.make(move, row, actor=actor, now=now)
     row.handled_by_id, row.handled_at = actor.id, now
     row.note = note or row.note
-    about = About(step=step, internal=True)
+    about = AuditContext(step=step, internal=True)
     audit.record(ACTIONS[move], row, actor=actor, now=now, about=about)

@@ -20,7 +20,7 @@ from portal.members.memberships.workflow import EXCLUSION
 from portal.models import Actor, EndReason, Exclusion, ExclusionState, Membership
 from portal.platform import audit, cluster, mail
 from portal.platform.approvals import still_counts
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 
 PROPOSED_ALREADY = Sentence(N_("It was proposed already to exclude this member."))
 ANOTHER = Sentence(
@@ -129,7 +129,7 @@ def record(
     action: MembershipAction, row: Exclusion, *, step: Step | None, actor: Actor, now: datetime
 ) -> None:
     """Write down what staff decide about an exclusion: among themselves."""
-    about = About(
+    about = AuditContext(
         organisation_id=row.membership.organisation_id, step=step, note=row.reason, internal=True
     )
     audit.record(action, row, actor=actor, now=now, about=about)

@@ -37,7 +37,7 @@ from portal.models import (
     TierRequestTakes,
 )
 from portal.platform import audit, cluster, counters
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.organisations import require_unmerged
 from portal.platform.versions import require_version
 
@@ -452,5 +452,5 @@ def record(
     db.session.flush()  # a new membership has its organisation only after a flush
     named = audit.in_both("part", Bilingual.of(tier, "name")) if tier else {}
     more = {**named, **(details or {})}
-    about = About(organisation_id=membership.organisation_id, note=note, details=more)
+    about = AuditContext(organisation_id=membership.organisation_id, note=note, details=more)
     audit.record(action, membership, actor=actor, now=now, about=about)

@@ -14,7 +14,7 @@ from portal.members.memberships.queries import prices
 from portal.members.memberships.rules import applications
 from portal.models import PORTAL, Actor, JoiningTerms, MembershipTier, PriceBand, TierPrice, VatCode
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.versions import require_version
 
@@ -113,7 +113,7 @@ def record(
     action: MembershipApplicationAction, row: TierPrice, *, actor: Actor, now: datetime
 ) -> None:
     """Write in the timeline of a kind of membership what became of a price."""
-    about = About(details={"band": row.band.value, "ore": row.price_ore})
+    about = AuditContext(details={"band": row.band.value, "ore": row.price_ore})
     audit.record(action, row.tier, actor=actor, now=now, about=about)
 
 

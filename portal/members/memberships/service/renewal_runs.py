@@ -35,7 +35,7 @@ from portal.models import (
     RenewalVerdict,
 )
 from portal.platform import audit, cluster, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.auth.who import actor_of
 from portal.platform.mail import Letter
 
@@ -195,5 +195,5 @@ def finish(run: RenewalRun, *, actor: Actor, now: datetime) -> None:
     """Mark a run as finished."""
     step = RENEWAL.make("finish", run, actor=PORTAL, now=now)
     run.finished_at = run.moved_at = now
-    about = About(step=step, details=dict(run.tallies))
+    about = AuditContext(step=step, details=dict(run.tallies))
     audit.record(MembershipAction.RENEWALS_FINISHED, run, actor=actor, now=now, about=about)

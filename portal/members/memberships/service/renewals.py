@@ -29,7 +29,7 @@ from portal.models import (
     ResultRow,
 )
 from portal.platform import audit, cluster, jobs
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 
 GATHER, RENEW = "members.gather_renewals", "members.run_renewals"
 #: So many lines are looked up at once: others who write wait no longer than for these.
@@ -153,7 +153,7 @@ def leave_out(line: RenewalLine, *, out: bool, actor: Actor, now: datetime) -> N
     line.verdict = after
     run.tallies = add_tallies(run.tallies, {before.value: -1, after.value: 1})
     action = MembershipAction.LEFT_OUT if out else MembershipAction.TAKEN_IN
-    about = About(organisation_id=line.organisation_id, internal=True)
+    about = AuditContext(organisation_id=line.organisation_id, internal=True)
     audit.record(action, line, actor=actor, now=now, about=about)
 
 
@@ -165,7 +165,7 @@ def start(run: RenewalRun, version: int | None, *, actor: Actor, now: datetime) 
     run.confirmed_by_id, run.confirmed_at, run.moved_at = actor.id, now, now
     run.reached = 0  # who was taken in again meanwhile may come first
     enqueue_next_part(run, RENEW)
-    about = About(step=step)
+    about = AuditContext(step=step)
     audit.record(MembershipAction.RENEWALS_STARTED, run, actor=actor, now=now, about=about)
 
 
@@ -174,7 +174,7 @@ def stop(run: RenewalRun, *, actor: Actor, now: datetime) -> None:
     row = lock_run(run.id)
     step = RENEWAL.make("stop", row, actor=actor, now=now)
     row.moved_at = now
-    about = About(step=step)
+    about = AuditContext(step=step)
     audit.record(MembershipAction.RENEWALS_STOPPED, row, actor=actor, now=now, about=about)
 
 
@@ -182,5 +182,5 @@ def discard(run: RenewalRun, *, actor: Actor, now: datetime) -> None:
     """Throw a run away before it renewed anybody."""
     step = RENEWAL.make("discard", run, actor=actor, now=now)
     run.moved_at = now
-    about = About(step=step)
+    about = AuditContext(step=step)
     audit.record(MembershipAction.RENEWALS_DISCARDED, run, actor=actor, now=now, about=about)

@@ -42,7 +42,7 @@ def resign(
 
     `shown` is the first day without membership that the page went by.
     """
-    if not policy.resigns(actor, membership):
+    if not policy.gives_notice(actor, membership):
         raise NotAllowed
     lock_membership(membership, now=now)
     if membership.ends_on is not None:
@@ -69,7 +69,7 @@ def withdraw_notice(
     Staff take back also what they entered themselves or an exclusion, and after the last day.
     `shown` is the reason for the end that the page had.
     """
-    if not policy.resigns(actor, membership):
+    if not policy.gives_notice(actor, membership):
         raise NotAllowed
     lock_organisation(membership.organisation)
     db.session.refresh(membership)

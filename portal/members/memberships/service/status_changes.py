@@ -30,7 +30,7 @@ from portal.models import (
 )
 from portal.models.members.people import is_asked
 from portal.platform import audit, cluster, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.mail import Letter
 
 #: The counter that stores the last announced day, as its ordinal.
@@ -150,7 +150,7 @@ def notify_part(day: date, after: UUID | None, *, now: datetime) -> UUID | None:
         ]
         db.session.execute(insert(MembershipNotice), notice)
         for row, turn in turned:
-            about = About(organisation_id=row.organisation_id)
+            about = AuditContext(organisation_id=row.organisation_id)
             audit.record(ACTIONS[turn], row, actor=PORTAL, now=now, about=about)
         news = [(row, turn) for row, turn in turned if is_news(row, turn, day=day, now=now)]
         mail.queue(*letters(news, now=now))

@@ -43,5 +43,5 @@ def save_terms(
     for name, value in asdict(terms).items():
         setattr(row, name, value)
     audit.record(MembershipAction.TERMS_CHANGED, row, actor=actor, now=now)
-    cluster.forget()
+    cluster.forget_profile()
     return row

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 from uuid import UUID
 
-from portal.core.errors import Mistake, Refused, present
+from portal.core.errors import Mistake, Refused, require_found
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.audit_actions import MemberAction
@@ -37,7 +37,7 @@ def take_back_tier_change(membership: Membership, *, actor: Actor, now: datetime
     if change is None:
         raise Refused(NO_CHANGE)
     first, former = date.fromisoformat(change.details["from_on"]), change.details["former"]
-    tier = present(db.session.get(MembershipTier, UUID(former[min(former)])))
+    tier = require_found(db.session.get(MembershipTier, UUID(former[min(former)])))
     try:
         seats.require_seats_for_people(membership.organisation_id, tier)
     except Mistake as wrong:

@@ -43,7 +43,7 @@ from portal.models import (
 )
 from portal.platform import audit, cluster, mail
 from portal.platform.approvals import still_counts
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.staff import people_who_work_on
 
 ASKED_ALREADY = Sentence(
@@ -293,7 +293,7 @@ def record(
     now: datetime,
 ) -> None:
     """Record an action in the timelines of the request and of the organisation."""
-    about = About(
+    about = AuditContext(
         organisation_id=row.membership.organisation_id,
         step=step,
         note=note,

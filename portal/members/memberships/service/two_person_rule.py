@@ -22,7 +22,7 @@ from portal.models import (
     TierRequestState,
 )
 from portal.platform import audit, cluster
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -47,13 +47,13 @@ def change(row: Cluster, rule: ByTwo, *, actor: Actor, now: datetime) -> None:
         tier.two_approve = tier.code in rule.kinds
     if not rule.applications:
         void_needless_approvals()
-    cluster.forget()
+    cluster.forget_profile()
     details = {
         "exclusions": rule.exclusions,
         "applications": rule.applications,
         "kinds": sorted(rule.kinds),
     }
-    about = About(details=details)
+    about = AuditContext(details=details)
     audit.record(AgreementAction.CHANGED, row, actor=actor, now=now, about=about)
 
 

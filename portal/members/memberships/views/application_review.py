@@ -139,7 +139,7 @@ def ask_joining(row: MembershipApplication, form: AskForm) -> ResponseReturnValu
     if not form.accepted:
         closed = JOINING.why_closed("ask", row, actor=current_actor())
         return form.page(
-            "members/applications/ask.html", row=row, promise=prices.promise(), closed=closed
+            "members/applications/ask.html", row=row, promise=prices.joining_terms(), closed=closed
         )
     application_review.ask(row, form.question.data or "", actor=current_actor(), now=request_time())
     flash_read_by(

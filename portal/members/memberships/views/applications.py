@@ -6,7 +6,7 @@ from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.members.blueprint import bp
 from portal.members.memberships import policy
 from portal.members.memberships.forms.applications import (
@@ -44,7 +44,7 @@ def begin_joining(form: BeginForm) -> ResponseReturnValue:
             "members/applications/begin.html", may=policy.applies_for_membership(actor), back=back
         )
     organisation = applications_queries.organisation(form.chosen_organisation_id(), actor=actor)
-    kind = present(prices_queries.tier_by_code(str(form.tier.data)))
+    kind = require_found(prices_queries.tier_by_code(str(form.tier.data)))
     row = applications_service.begin(organisation, kind, actor=actor, now=request_time())
     return redirect(url_for(".edit_joining", id=row.id))
 
@@ -70,7 +70,7 @@ def joining(row: MembershipApplication) -> ResponseReturnValue:
         handler=applications_queries.handler_of(row, now=request_time()),
         next=describe_next_step(row, now=request_time()),
         stages=stages(row),
-        appeal=appeal_of(prices.promise()) if row.state is JoiningState.DECLINED else None,
+        appeal=appeal_of(prices.joining_terms()) if row.state is JoiningState.DECLINED else None,
         place=queue_position(row) if applications_rules.waits_for_us(row) else None,
         messages=applications_queries.messages(row.id),
         timeline=audit.timeline(row, request.args.get("mark"), internal=False),
@@ -140,7 +140,7 @@ def show_offer(row: MembershipApplication, form: SendForm) -> ResponseReturnValu
         lacks=applications_rules.missing_answers(row),
         price=offer.price,
         period=period_of(row),
-        promise=prices_queries.promise(),
+        promise=prices_queries.joining_terms(),
         terms=offer.terms,
     )
 

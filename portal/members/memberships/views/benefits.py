@@ -72,7 +72,7 @@ def use_benefit(membership: Membership, form: UseForm) -> ResponseReturnValue:
 
 
 @bp.post("/organisations/<slug>/membership/benefits/<uuid:id>/take-back")
-@allows(policy.takes_back, on=benefits_queries.benefit_use, form=Form)
+@allows(policy.reverses_use, on=benefits_queries.benefit_use, form=Form)
 def take_back(use: BenefitUse, form: Form) -> ResponseReturnValue:
     """Take back that a benefit was used."""
     benefits_service.reverse_use(use, actor=current_actor(), now=request_time())

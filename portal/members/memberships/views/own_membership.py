@@ -124,8 +124,8 @@ def permissions(row: Membership, organisation: Organisation) -> dict[str, bool]:
     return {
         "may_take_back": memberships_policy.requests_tier(actor, row),
         "may_ask": row.ends_on is None and memberships_policy.requests_tier(actor, row),
-        "may_resign": live and row.ends_on is None and memberships_policy.resigns(actor, row),
-        "may_withdraw": memberships_policy.resigns(actor, row)
+        "may_resign": live and row.ends_on is None and memberships_policy.gives_notice(actor, row),
+        "may_withdraw": memberships_policy.gives_notice(actor, row)
         and resignations.may_stay(row, actor=actor, now=request_time()),
         "may_keep": may_keep,
         "may_take_back_tier": may_keep
@@ -138,7 +138,7 @@ def permissions(row: Membership, organisation: Organisation) -> dict[str, bool]:
 
 
 @bp.route("/organisations/<slug>/membership/resign", methods=["GET", "POST"])
-@allows(memberships_policy.resigns, on=tiers.membership, form=ResignForm)
+@allows(memberships_policy.gives_notice, on=tiers.membership, form=ResignForm)
 def resign(membership: Membership, form: ResignForm) -> ResponseReturnValue:
     """Give notice for a member."""
     if not form.accepted:
@@ -164,7 +164,7 @@ def notice_page(membership: Membership, form: ResignForm) -> ResponseReturnValue
 
 
 @bp.post("/organisations/<slug>/membership/withdraw-notice")
-@allows(memberships_policy.resigns, on=tiers.last_membership, form=StayForm)
+@allows(memberships_policy.gives_notice, on=tiers.last_membership, form=StayForm)
 def withdraw_notice(membership: Membership, form: StayForm) -> ResponseReturnValue:
     """Take back that a member leaves."""
     shown = form.shown.data or None

@@ -25,7 +25,7 @@ def join() -> ResponseReturnValue:
     ids = [tier.id for tier in offers.tiers]
     return render_template(
         "members/applications/join.html",
-        promise=prices_queries.promise(),
+        promise=prices_queries.joining_terms(),
         terms=terms_queries.terms(),
         tiers=offers.tiers,
         benefits=offers.benefits,

@@ -10,8 +10,8 @@ from portal.members.organisations.service.contact_notes import TalkWords
 from portal.models import ContactKind, Organisation
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
-from portal.web.forms.fields import DayField, MaxLength, NewKey, Prose, Trimmed
-from portal.web.forms.form import Edited, Form
+from portal.web.forms.fields import DayField, MaxLength, NewKey, Prose, TrimmedField
+from portal.web.forms.form import Form, VersionedForm
 from portal.web.forms.words import WordField, choices
 
 
@@ -36,7 +36,7 @@ class TalkFields(Form):
     held_on = DayField(
         _("On which day?"), validators=[InputRequired(_("Choose a day, such as 2026-12-01."))]
     )
-    talked_with = Trimmed(
+    talked_with = TrimmedField(
         _("With whom?"),
         validators=[MaxLength(120)],
     )
@@ -62,5 +62,5 @@ class NoteTalkForm(TalkFields):
         return cls(data={"held_on": today(now=request_time())})
 
 
-class CorrectNoteForm(Edited, TalkFields):
+class CorrectNoteForm(VersionedForm, TalkFields):
     """The same about a talk that is noted."""

@@ -23,7 +23,7 @@ from portal.platform.auth.who import current_actor
 from portal.platform.language import translate_sentence
 from portal.registers.companies import everyday_name
 from portal.web.forms.fields import NewKey
-from portal.web.forms.form import Edited, Form
+from portal.web.forms.form import Form, VersionedForm
 from portal.web.forms.words import WordField, choices
 
 NEIGHBOURS = ("NO", "SE", "DK", "FI", "IS")
@@ -81,11 +81,11 @@ class NumberForm(Form):
         norwegian = self.number_kind.data is NumberKind.NORWEGIAN
         return organisations_rules.NORWAY if norwegian else str(self.country.data)
 
-    def registration(self) -> organisations_service.Registration:
+    def registration(self) -> organisations_service.RegistryNumber:
         """Return what the service registers."""
         kind = self.number_kind.data
         number = organisations_rules.tidy_number(kind, self.number.data or "")
-        return organisations_service.Registration(
+        return organisations_service.RegistryNumber(
             number_kind=kind, number=number, country=self.where()
         )
 
@@ -106,7 +106,7 @@ class RegisterForm(FactsFields, Form):
             form.display_name.data = everyday_name(form.legal_name.data)
         return form
 
-    def registration(self) -> organisations_service.Registration:
+    def registration(self) -> organisations_service.RegistryNumber:
         """Read the number from the address of the page; the service checks it again."""
         try:
             kind = NumberKind.of(request.args.get("kind", ""))
@@ -117,7 +117,7 @@ class RegisterForm(FactsFields, Form):
         if kind is NumberKind.NORWEGIAN:
             country_code = organisations_rules.NORWAY
         number = organisations_rules.tidy_number(kind, request.args.get("number", ""))
-        return organisations_service.Registration(
+        return organisations_service.RegistryNumber(
             number_kind=kind, number=number, country=country_code
         )
 
@@ -163,7 +163,7 @@ class RegisterForForm(NumberForm, FactsFields):
 IDENTITY = ("display_name", "legal_name")
 
 
-class OrganisationForm(Edited, FactsFields, Form):
+class OrganisationForm(VersionedForm, FactsFields, Form):
     """What an organisation tells, and what of it everybody may see."""
 
     removes_logo = BooleanField(_("Take the present logo away"))
@@ -199,15 +199,18 @@ class OrganisationForm(Edited, FactsFields, Form):
         """Make the form with the tags by their keys."""
         names = (
             *organisations_service.Facts.__annotations__,
-            *organisations_service.Shown.__annotations__,
+            *organisations_service.PublicVisibility.__annotations__,
         )
         values = {name: getattr(organisation, name) for name in names}
         return cls(data=values | {"tags": tags})
 
-    def visibility(self) -> organisations_service.Shown:
+    def visibility(self) -> organisations_service.PublicVisibility:
         """Return what everybody may see."""
-        return organisations_service.Shown(
-            **{n: bool(self[n].data) for n in organisations_service.Shown.__annotations__}
+        return organisations_service.PublicVisibility(
+            **{
+                n: bool(self[n].data)
+                for n in organisations_service.PublicVisibility.__annotations__
+            }
         )
 
 

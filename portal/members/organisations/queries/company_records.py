@@ -3,7 +3,7 @@
 from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import Actor, CompanyRecord, Organisation
 
@@ -16,7 +16,7 @@ def company_record(slug: str, *, actor: Actor) -> CompanyRecord:
         .where(Organisation.slug == slug, CompanyRecord.name != "")
         .options(joinedload(CompanyRecord.organisation))
     )
-    return present(db.session.scalar(rows))
+    return require_found(db.session.scalar(rows))
 
 
 def has_record(organisation: Organisation) -> bool:

@@ -6,7 +6,7 @@ from uuid import UUID
 from sqlalchemy import Select
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.members.organisations import policy
 from portal.models import Actor, ContactNote, Organisation, Person
@@ -20,7 +20,7 @@ NEWEST_FIRST = Order(ContactNote.held_on, ContactNote.id, descending=True)
 def contact_note(id: UUID, *, actor: Actor) -> ContactNote:
     """Return a note with its organisation. Raises Missing otherwise."""
     notes = ContactNote.visible_to(actor).where(ContactNote.id == id)
-    return present(db.session.scalar(notes.options(joinedload(ContactNote.organisation))))
+    return require_found(db.session.scalar(notes.options(joinedload(ContactNote.organisation))))
 
 
 def notes_of(organisation: Organisation, *, actor: Actor) -> Select[ContactNote]:

@@ -5,7 +5,7 @@ from datetime import datetime
 
 from sqlalchemy import select
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.members.organisations.queries.organisations import includes_former, with_tags
 from portal.models import Actor, Organisation
@@ -23,7 +23,7 @@ def public_member(slug: str, *, actor: Actor | None) -> Organisation:
     public = with_tags(members)
     here = db.session.scalars(public.where(Organisation.slug == slug)).unique().first()
     former = public.where(includes_former(slug))
-    return present(here or db.session.scalars(former).unique().first())
+    return require_found(here or db.session.scalars(former).unique().first())
 
 
 def members_on_home(*, now: datetime) -> Sequence[Organisation]:

@@ -6,7 +6,7 @@ from uuid import UUID
 from sqlalchemy import exists, select
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import Actor, EmailAddress, Organisation, OrganisationDomain
 from portal.platform.paging import Order, PageOfRows, page
@@ -45,7 +45,7 @@ def domain(slug: str, id: UUID, *, actor: Actor) -> OrganisationDomain:
         .where(OrganisationDomain.id == id, Organisation.slug == slug)
         .options(joinedload(OrganisationDomain.organisation))
     )
-    return present(db.session.scalar(rows))
+    return require_found(db.session.scalar(rows))
 
 
 def is_verified(domain: str) -> bool:
@@ -79,4 +79,4 @@ def offered_organisation(slug: str, *, actor: Actor) -> Organisation:
     rows = select(Organisation).where(
         Organisation.slug == slug, Organisation.confirmed_at.is_not(None), at
     )
-    return present(db.session.scalar(rows))
+    return require_found(db.session.scalar(rows))

@@ -5,7 +5,7 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.members.organisations.queries.organisations import includes_former
 from portal.models import Actor, Organisation, OrganisationProposal, ProposalState
@@ -26,7 +26,7 @@ def proposal(slug: str, id: UUID, *, actor: Actor) -> OrganisationProposal:
             joinedload(OrganisationProposal.proposed_by),
         )
     )
-    return present(db.session.scalar(rows))
+    return require_found(db.session.scalar(rows))
 
 
 def open_proposals(mark: str | None, *, actor: Actor) -> PageOfRows:

@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement, Select, case, exists, func, select
 from sqlalchemy.orm import aliased, contains_eager, joinedload
 
 from portal.core import clock
-from portal.core.errors import Missing, present
+from portal.core.errors import Missing, require_found
 from portal.extensions import db
 from portal.members.organisations import policy
 from portal.members.organisations.rules import memberships
@@ -45,7 +45,7 @@ def organisation(slug: str, *, actor: Actor) -> Organisation:
     seen = with_tags(Organisation.visible_to(actor))
     here = db.session.scalars(seen.where(Organisation.slug == slug)).unique().first()
     former = seen.where(includes_former(slug))
-    return present(here or db.session.scalars(former).unique().first())
+    return require_found(here or db.session.scalars(former).unique().first())
 
 
 def with_tags(statement: Select[Organisation]) -> Select[Organisation]:
@@ -118,7 +118,7 @@ def affiliation(slug: str, id: UUID, *, actor: Actor) -> Affiliation:
         .where(Affiliation.id == id, Organisation.slug == slug)
         .options(joinedload(Affiliation.person), joinedload(Affiliation.organisation))
     )
-    return present(db.session.scalar(rows))
+    return require_found(db.session.scalar(rows))
 
 
 def invitations(organisation_id: UUID, *, actor: Actor) -> Sequence[Invitation]:
@@ -137,7 +137,7 @@ def pending_invitation(slug: str, id: UUID, *, actor: Actor) -> Invitation:
         .where(Invitation.id == id, Organisation.slug == slug)
         .options(joinedload(Invitation.organisation))
     )
-    return present(db.session.scalar(rows))
+    return require_found(db.session.scalar(rows))
 
 
 def invitation(key: str, *, actor: Actor | None) -> Invitation:
@@ -148,8 +148,8 @@ def invitation(key: str, *, actor: Actor | None) -> Invitation:
     by_letter = Invitation.token_hash == tokens.digest(key)
     if actor and actor.verified and (id := parse_id(key)):
         own = (Invitation.id == id) & (Invitation.holder_id == actor.id)
-        return present(db.session.scalar(rows.where(own)))
-    return present(db.session.scalar(rows.where(by_letter)))
+        return require_found(db.session.scalar(rows.where(own)))
+    return require_found(db.session.scalar(rows.where(by_letter)))
 
 
 def old_invitation(key: str, *, actor: Actor | None) -> Invitation | None:
@@ -186,7 +186,7 @@ def join_request(id: UUID, *, actor: Actor) -> JoinRequest:
     """Find a request to join an organisation."""
     rows = JoinRequest.visible_to(actor).where(JoinRequest.id == id)
     rows = rows.options(joinedload(JoinRequest.organisation), joinedload(JoinRequest.person))
-    return present(db.session.scalar(rows))
+    return require_found(db.session.scalar(rows))
 
 
 def running_first() -> Sequence[ColumnElement[Any]]:

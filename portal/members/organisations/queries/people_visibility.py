@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import and_, or_, select, true
 from sqlalchemy.orm import contains_eager
 
-from portal.core.errors import Missing, present
+from portal.core.errors import Missing, require_found
 from portal.extensions import db
 from portal.members.organisations.queries.viewers import viewer_of
 from portal.models import (
@@ -60,12 +60,12 @@ def person_page(id: UUID, *, viewer: Viewer, actor: Actor | None, now: datetime)
         .outerjoin(PersonVisibility, PersonVisibility.person_id == Person.id)
         .where(Person.id == id, Person.state == PersonState.ACTIVE)
     )
-    person, choice = present(db.session.execute(statement).first())
+    person, choice = require_found(db.session.execute(statement).first())
     reaches = {field: getattr(choice, field.value, None) for field in Field}
     sees = {field: may_see_detail(field, reaches[field], viewer=viewer) for field in Field}
     return Page(
         id=id,
-        name=present(person.name if sees[Field.NAME] else None),
+        name=require_found(person.name if sees[Field.NAME] else None),
         email=person.email if sees[Field.EMAIL] else "",
         phone=person.phone if sees[Field.PHONE] else "",
         places=affiliations(id, viewer=viewer, actor=actor, now=now),

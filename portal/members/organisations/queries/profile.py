@@ -19,7 +19,7 @@ from portal.models import (
     Viewer,
 )
 from portal.models.members.membership import shown_to_all
-from portal.models.members.visibility import lets
+from portal.models.members.visibility import is_shown_to
 from portal.platform.cluster import counting_days
 
 MOST_PEOPLE = 25
@@ -34,7 +34,7 @@ class ProfilePerson:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Profile:
+class OrganisationProfile:
     """Sectors, services and people of an organisation, and whether its page is public now."""
 
     tags: Sequence[Tag]
@@ -50,7 +50,7 @@ def profile(
     viewer: Viewer = Viewer.PUBLIC,
     is_public: bool = False,
     now: datetime,
-) -> Profile:
+) -> OrganisationProfile:
     """Return what stands on an organisation's page beside its own words.
 
     Whoever found it among those that everybody sees says that it `is_public`.
@@ -58,7 +58,7 @@ def profile(
     public = select(Organisation.id).where(
         Organisation.id == organisation.id, *shown_to_all(*counting_days(now=now))
     )
-    return Profile(
+    return OrganisationProfile(
         tags=organisation.tags,
         offered=organisation.offered,
         sought=organisation.sought,
@@ -76,7 +76,7 @@ def people(organisation: Organisation, *, viewer: Viewer) -> Sequence[ProfilePer
         .outerjoin(PersonVisibility, PersonVisibility.person_id == Person.id)
         .where(Affiliation.organisation_id == organisation.id, Affiliation.ends_at.is_(None))
         .where(Person.state == PersonState.ACTIVE)
-        .where(Organisation.shows_people.is_(true()), lets(Field.NAME, viewer=viewer))
+        .where(Organisation.shows_people.is_(true()), is_shown_to(Field.NAME, viewer=viewer))
         .order_by(Person.name_key, Person.id)
         .limit(MOST_PEOPLE)
     )

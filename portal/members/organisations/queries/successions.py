@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import Row, select
 from sqlalchemy.orm import aliased, joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -34,7 +34,7 @@ def succession(slug: str, id: UUID, *, actor: Actor) -> Succession:
         .where(Succession.id == id, Organisation.slug == slug)
         .options(joinedload(Succession.organisation), joinedload(Succession.person))
     )
-    return present(db.session.scalar(rows))
+    return require_found(db.session.scalar(rows))
 
 
 def colleagues(row: Succession) -> Sequence[Row[UUID, str, AffiliationRole, str]]:

@@ -31,9 +31,9 @@ from portal.models import (
 )
 from portal.models.members.people import is_notified
 from portal.platform import audit, mail, signals
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.auth.who import actor_of
-from portal.platform.newcomers import BLOCKED
+from portal.platform.invitees import BLOCKED
 from portal.platform.organisations import people_to_notify, require_unmerged
 
 LAST = Sentence(
@@ -145,7 +145,7 @@ def close(row: Affiliation, *, actor: Actor, now: datetime, reason: str = "") ->
     db.session.flush()
 
 
-def part(
+def leave_organisation(
     row: Affiliation,
     *,
     actor: Actor,
@@ -303,15 +303,15 @@ def end_affiliation(row: Affiliation, *, actor: Actor, now: datetime) -> None:
     if row.person_id != actor.id:
         concerned = people_to_notify(row.organisation_id, Person.id == row.person_id, now=now)
         mail.queue(*(role_ended(row.organisation, person) for person in concerned))
-    part(row, actor=actor, now=now)
+    leave_organisation(row, actor=actor, now=now)
     about = affiliation_audit_context(row, actor=actor)
     audit.record(MemberAction.AFFILIATION_ENDED, row, actor=actor, now=now, about=about)
 
 
-def affiliation_audit_context(row: Affiliation, *, actor: Actor) -> About:
+def affiliation_audit_context(row: Affiliation, *, actor: Actor) -> AuditContext:
     """Return what the organisation's timeline tells of a change among its people."""
     behalf = None if actor.belongs_to(row.organisation_id) else row.organisation_id
-    return About(
+    return AuditContext(
         organisation_id=row.organisation_id,
         on_behalf_of_id=behalf if actor.is_staff_of_any else None,
         note=db.session.get_one(Person, row.person_id).name,

@@ -14,7 +14,7 @@ from portal.members.organisations.service.company_figures import AFTER_ERROR
 from portal.members.organisations.service.registered_companies import facts_of
 from portal.models import PORTAL, SOLE_PROPRIETOR, Actor, CompanyRecord, NumberKind, Organisation
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.registers.companies import RegisteredCompany
 
 #: The fields that are copied from the register.
@@ -133,7 +133,7 @@ def complete(organisation: Organisation, company: RegisteredCompany, *, now: dat
     for name in added:
         setattr(organisation, name, facts[name])
     if added:
-        about = About(organisation_id=organisation.id)
+        about = AuditContext(organisation_id=organisation.id)
         action = MemberAction.ORGANISATION_COMPLETED
         audit.record(action, organisation, actor=PORTAL, now=now, about=about)
 
@@ -158,5 +158,5 @@ def follow_rename(organisation_id: UUID, *, now: datetime) -> None:
 def leave(record: CompanyRecord, *, actor: Actor, now: datetime) -> None:
     """Leave an organisation as it is, whatever the register says."""
     record.news_since = None
-    about = About(organisation_id=record.organisation_id, note=record.name, internal=True)
+    about = AuditContext(organisation_id=record.organisation_id, note=record.name, internal=True)
     audit.record(MemberAction.REGISTER_SEEN, record.organisation, actor=actor, now=now, about=about)

@@ -13,14 +13,14 @@ from portal.members.organisations import policy
 from portal.members.organisations.audit_actions import ContactAction
 from portal.models import Actor, ContactKind, ContactNote, Organisation
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.organisations import require_unmerged
 from portal.platform.versions import require_version
 
 TO_COME = Sentence(N_("Note a talk when it was held."))
 #: An organisation's people read its timeline, so these audit lines are left out of it.
-OURS = About(internal=True)
+OURS = AuditContext(internal=True)
 
 
 @dataclass(frozen=True, kw_only=True)

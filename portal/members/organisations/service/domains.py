@@ -12,7 +12,7 @@ from portal.members.organisations.rules import domains as domains_rules
 from portal.members.organisations.service import affiliations
 from portal.models import Actor, DomainProof, Organisation, OrganisationDomain
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 
 
 def add_domain(
@@ -92,9 +92,9 @@ def remove_domain(row: OrganisationDomain, *, actor: Actor, now: datetime) -> No
     audit.record(DomainAction.REMOVED, organisation, actor=actor, now=now, about=about)
 
 
-def domain_audit_context(row: OrganisationDomain, *, actor: Actor) -> About:
+def domain_audit_context(row: OrganisationDomain, *, actor: Actor) -> AuditContext:
     """Return what the organisation's timeline tells of a domain."""
     behalf = None if actor.belongs_to(row.organisation_id) else row.organisation_id
-    return About(
+    return AuditContext(
         organisation_id=row.organisation_id, on_behalf_of_id=behalf, details={"part": row.domain}
     )

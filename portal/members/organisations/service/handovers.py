@@ -20,7 +20,7 @@ from portal.models import (
     SuccessionCause,
 )
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 
 YOURSELF = Sentence(N_("This is you. A colleague names you, or somebody of the organisation."))
 NOT_HERE = Sentence(N_("Choose somebody who belongs to the organisation."))
@@ -47,7 +47,7 @@ def hand_over(
     if ends and former is not None:
         affiliations.guard_last(former, actor=actor)
         uncovered = former.role not in COVERS[row.role]
-        affiliations.part(former, actor=actor, now=now, succeeds=uncovered)
+        affiliations.leave_organisation(former, actor=actor, now=now, succeeds=uncovered)
     about = succession_audit_context(row, step, actor=actor, note=successor.name)
     audit.record(MemberAction.HANDED_OVER, row, actor=actor, now=now, about=about)
 
@@ -76,10 +76,12 @@ def drop(row: Succession, *, actor: Actor, now: datetime) -> None:
     audit.record(MemberAction.SUCCESSION_DROPPED, row, actor=actor, now=now, about=about)
 
 
-def succession_audit_context(row: Succession, step: Step, *, actor: Actor, note: str = "") -> About:
+def succession_audit_context(
+    row: Succession, step: Step, *, actor: Actor, note: str = ""
+) -> AuditContext:
     """Return what the organisation's timeline tells of it."""
     behalf = None if actor.belongs_to(row.organisation_id) else row.organisation_id
-    return About(
+    return AuditContext(
         organisation_id=row.organisation_id,
         on_behalf_of_id=behalf,
         step=step,

@@ -34,7 +34,7 @@ from portal.models import (
     StaffRole,
 )
 from portal.platform import audit, mail, signals
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.staff import people_who_work_on
 from portal.platform.versions import require_version
 
@@ -86,7 +86,7 @@ def propose(
     if waiting and (identity_of(waiting), waiting.message, waiting.proposed_by_id) == proposal:
         return waiting
     row = replace_proposal(organisation, identity, message=message, actor=actor, now=now)
-    about = About(organisation_id=organisation.id)
+    about = AuditContext(organisation_id=organisation.id)
     audit.record(MemberAction.IDENTITY_PROPOSED, row, actor=actor, now=now, about=about)
     return row
 
@@ -209,7 +209,7 @@ def change_identity(
         mail.queue(*(write(row, person) for person in people_to_notify(row)))
     replace(organisation, actor=actor, now=now)
     behalf = None if actor.belongs_to(organisation.id) else organisation.id
-    about = About(organisation_id=organisation.id, on_behalf_of_id=behalf)
+    about = AuditContext(organisation_id=organisation.id, on_behalf_of_id=behalf)
     audit.record(MemberAction.IDENTITY_CHANGED, organisation, actor=actor, now=now, about=about)
 
 
@@ -226,7 +226,7 @@ def accept_proposal(row: OrganisationProposal, *, actor: Actor, now: datetime) -
     mail.queue(
         *(identity_proposals.change_accepted(row, person) for person in people_to_notify(row))
     )
-    about = About(organisation_id=row.organisation_id, step=step)
+    about = AuditContext(organisation_id=row.organisation_id, step=step)
     audit.record(MemberAction.IDENTITY_ACCEPTED, row, actor=actor, now=now, about=about)
 
 
@@ -240,7 +240,7 @@ def decline_proposal(
     mail.queue(
         *(identity_proposals.change_declined(row, person) for person in people_to_notify(row))
     )
-    about = About(organisation_id=row.organisation_id, step=step, note=reason)
+    about = AuditContext(organisation_id=row.organisation_id, step=step, note=reason)
     audit.record(MemberAction.IDENTITY_DECLINED, row, actor=actor, now=now, about=about)
 
 
@@ -259,7 +259,7 @@ def withdraw_proposal(row: OrganisationProposal, *, actor: Actor, now: datetime)
     """Ask for the change no longer."""
     step = PROPOSAL.make("withdraw", row, actor=actor, now=now)
     record_answer(row, actor=actor, now=now)
-    about = About(organisation_id=row.organisation_id, step=step)
+    about = AuditContext(organisation_id=row.organisation_id, step=step)
     audit.record(MemberAction.IDENTITY_WITHDRAWN, row, actor=actor, now=now, about=about)
 
 

@@ -26,10 +26,10 @@ from portal.models import (
     Person,
 )
 from portal.platform import audit, mail, tokens
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.auth.who import actor_of
+from portal.platform.double_submits import is_repeat
 from portal.platform.organisations import require_unmerged
-from portal.platform.repeats import is_repeat
 
 VALID = timedelta(days=14)
 RANKS = (AffiliationRole.MEMBER, AffiliationRole.REPRESENTATIVE, AffiliationRole.ADMINISTRATOR)
@@ -69,7 +69,7 @@ def invite(
         raise Mistake("email", OWN_ADDRESS)
     if reason := seats.cannot_add_person(organisation.id, now=now):
         raise Mistake("email", reason)
-    token = tokens.fresh()
+    token = tokens.new_secret()
     row = Invitation(
         organisation=organisation,
         email=wish.email,
@@ -150,7 +150,7 @@ def ask_again(row: Invitation | None, *, now: datetime) -> None:
 
 def send_anew(row: Invitation, *, actor: Actor, now: datetime) -> str:
     """Write the letter once more, with a secret that takes the place of the earlier one."""
-    token = tokens.fresh()
+    token = tokens.new_secret()
     row.token_hash, row.expires_at = tokens.digest(token), now + VALID
     mail.queue(organisations.invitation(row, token, again=True))
     about = invitation_audit_context(row, actor=actor)
@@ -162,7 +162,7 @@ def revoke(row: Invitation, *, actor: Actor, now: datetime) -> None:
     """Take an invitation back."""
     step = INVITATION.make("revoke", row, actor=actor, now=now)
     row.answered_at = now
-    about = About(organisation_id=row.organisation_id, step=step)
+    about = AuditContext(organisation_id=row.organisation_id, step=step)
     audit.record(MemberAction.INVITATION_REVOKED, row, actor=actor, now=now, about=about)
 
 
@@ -181,7 +181,7 @@ def accept_invitation(row: Invitation, *, actor: Actor, now: datetime) -> Affili
         affiliation = affiliations.grant(
             person, row.organisation, role=row.role, actor=actor, now=now
         )
-    about = About(organisation_id=row.organisation_id, step=step)
+    about = AuditContext(organisation_id=row.organisation_id, step=step)
     audit.record(MemberAction.INVITATION_ACCEPTED, row, actor=actor, now=now, about=about)
     return affiliation
 
@@ -195,14 +195,14 @@ def decline_invitation(row: Invitation, *, actor: Actor, now: datetime) -> None:
     """Turn an invitation down."""
     step = INVITATION.make("decline", row, actor=actor, now=now)
     row.answered_at = now
-    about = About(organisation_id=row.organisation_id, step=step)
+    about = AuditContext(organisation_id=row.organisation_id, step=step)
     audit.record(MemberAction.INVITATION_DECLINED, row, actor=actor, now=now, about=about)
 
 
-def invitation_audit_context(row: Invitation, *, actor: Actor) -> About:
+def invitation_audit_context(row: Invitation, *, actor: Actor) -> AuditContext:
     """Return what the organisation's timeline tells of an invitation."""
     behalf = None if actor.belongs_to(row.organisation_id) else row.organisation_id
-    return About(
+    return AuditContext(
         organisation_id=row.organisation_id,
         on_behalf_of_id=behalf if actor.is_staff_of_any else None,
         details={"role": row.role.value},

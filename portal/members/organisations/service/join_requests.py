@@ -23,7 +23,7 @@ from portal.models import (
     StaffRole,
 )
 from portal.platform import audit, mail
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.organisations import require_unmerged
 from portal.platform.staff import people_who_work_on
 
@@ -69,7 +69,7 @@ def ask_to_join(
     db.session.add(row)
     db.session.flush()
     announce_request(row, now=now)
-    about = About(organisation_id=organisation.id, note=actor.name)
+    about = AuditContext(organisation_id=organisation.id, note=actor.name)
     audit.record(MemberAction.ASKED_TO_JOIN, row, actor=actor, now=now, about=about)
     return row
 
@@ -88,7 +88,7 @@ def accept_request(row: JoinRequest, role: AffiliationRole, *, actor: Actor, now
     if not affiliations.live_affiliation(row.person_id, row.organisation_id):
         affiliations.grant(row.person, row.organisation, role=role, actor=actor, now=now)
     mail.queue_to_notified(organisations.join_answered(row, accepted=True))
-    about = About(organisation_id=row.organisation_id, step=step, note=row.person.name)
+    about = AuditContext(organisation_id=row.organisation_id, step=step, note=row.person.name)
     audit.record(MemberAction.JOIN_ACCEPTED, row, actor=actor, now=now, about=about)
 
 
@@ -97,7 +97,7 @@ def decline_request(row: JoinRequest, *, actor: Actor, now: datetime) -> None:
     step = REQUEST.make("decline", row, actor=actor, now=now)
     record_answer(row, actor=actor, now=now)
     mail.queue_to_notified(organisations.join_answered(row, accepted=False))
-    about = About(organisation_id=row.organisation_id, step=step)
+    about = AuditContext(organisation_id=row.organisation_id, step=step)
     audit.record(MemberAction.JOIN_DECLINED, row, actor=actor, now=now, about=about)
 
 
@@ -105,7 +105,7 @@ def withdraw_request(row: JoinRequest, *, actor: Actor, now: datetime) -> None:
     """Ask no longer."""
     step = REQUEST.make("withdraw", row, actor=actor, now=now)
     record_answer(row, actor=actor, now=now)
-    about = About(organisation_id=row.organisation_id, step=step)
+    about = AuditContext(organisation_id=row.organisation_id, step=step)
     audit.record(MemberAction.JOIN_WITHDRAWN, row, actor=actor, now=now, about=about)
 
 

@@ -32,10 +32,10 @@ from portal.models import (
 )
 from portal.models.members.registration_numbers import has_number
 from portal.platform import audit, files, mail, signals
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.database import lock_by_name
 from portal.platform.files import Upload
-from portal.platform.newcomers import BLOCKED
+from portal.platform.invitees import BLOCKED
 from portal.platform.versions import bump_version, require_version, short_hash
 
 CONFIRM_FIRST = Sentence(
@@ -56,7 +56,7 @@ OWN = Sentence(N_("You belong to this organisation, so somebody else of the staf
 
 
 @dataclass(frozen=True, kw_only=True)
-class Registration:
+class RegistryNumber:
     """Where an organisation is registered, if it is; fixed when it is created."""
 
     number_kind: NumberKind
@@ -85,7 +85,7 @@ class Facts:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Shown:
+class PublicVisibility:
     """What an organisation lets everybody see."""
 
     listed: bool = True
@@ -95,7 +95,7 @@ class Shown:
 
 
 def create_organisation(
-    registration: Registration,
+    registration: RegistryNumber,
     facts: Facts,
     *,
     tags: Sequence[Tag] = (),
@@ -127,7 +127,7 @@ def create_organisation(
     role = AffiliationRole.ADMINISTRATOR
     affiliations.grant(holder, row, role=role, actor=actor, now=now)
     behalf = row.id if holder.id != actor.id else None
-    about = About(organisation_id=row.id, on_behalf_of_id=behalf)
+    about = AuditContext(organisation_id=row.id, on_behalf_of_id=behalf)
     audit.record(MemberAction.ORGANISATION_CREATED, row, actor=actor, now=now, about=about)
     if behalf:
         if holder.is_unclaimed:
@@ -137,7 +137,7 @@ def create_organisation(
 
 
 def build_organisation(
-    registration: Registration, facts: Facts, *, key: UUID | None = None, now: datetime
+    registration: RegistryNumber, facts: Facts, *, key: UUID | None = None, now: datetime
 ) -> Organisation:
     """Make the row of an organisation whose number nobody else has."""
     number = organisations_rules.tidy_number(registration.number_kind, registration.number or "")
@@ -200,7 +200,7 @@ def free_slug(name: str) -> str:
 def save_logo(row: Organisation, logo: Upload, *, actor: Actor) -> None:
     """Give an organisation its logo."""
     remove_logo(row)
-    row.logo = files.keep(logo, owner_type="organisation", owner_id=row.id, actor=actor)
+    row.logo = files.store_upload(logo, owner_type="organisation", owner_id=row.id, actor=actor)
 
 
 def remove_logo(row: Organisation) -> None:
@@ -215,7 +215,7 @@ def edit_organisation(
     row: Organisation,
     facts: Facts,
     *,
-    shown: Shown,
+    shown: PublicVisibility,
     tags: Sequence[Tag],
     logo: Upload | None = None,
     removes_logo: bool = False,
@@ -247,7 +247,7 @@ def edit_organisation(
     elif removes_logo:
         remove_logo(row)
     behalf = None if actor.belongs_to(row.id) else row.id
-    about = About(organisation_id=row.id, on_behalf_of_id=behalf)
+    about = AuditContext(organisation_id=row.id, on_behalf_of_id=behalf)
     audit.record(MemberAction.ORGANISATION_EDITED, row, actor=actor, now=now, about=about)
 
 
@@ -263,7 +263,7 @@ def proposes_names(row: Organisation, facts: Facts, *, actor: Actor) -> bool:
 
 def stored_facts(row: Organisation) -> dict[str, object]:
     """Return what is kept of an organisation, by field of the form."""
-    names = (*Facts.__annotations__, *Shown.__annotations__)
+    names = (*Facts.__annotations__, *PublicVisibility.__annotations__)
     lists = {
         "offered": [*row.offered],
         "sought": [*row.sought],
@@ -291,5 +291,5 @@ def confirm(row: Organisation, *, seen: str | None = None, actor: Actor, now: da
     mail.queue(
         *organisations_mails.organisation_confirmed(row, affiliations.administrators_of(row.id))
     )
-    about = About(organisation_id=row.id)
+    about = AuditContext(organisation_id=row.id)
     audit.record(MemberAction.ORGANISATION_CONFIRMED, row, actor=actor, now=now, about=about)

@@ -8,7 +8,7 @@ from portal.members.audit_actions import MemberAction
 from portal.members.organisations.queries import people_visibility
 from portal.models import Actor, Field, Person, PersonVisibility, Reach
 from portal.platform import audit
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 
 
 def choose(reaches: Mapping[Field, Reach], *, actor: Actor, now: datetime) -> None:
@@ -20,5 +20,5 @@ def choose(reaches: Mapping[Field, Reach], *, actor: Actor, now: datetime) -> No
         db.session.add(row)
     for field, reach in reaches.items():
         setattr(row, field.value, reach)
-    about = About(details={field.value: reach.value for field, reach in reaches.items()})
+    about = AuditContext(details={field.value: reach.value for field, reach in reaches.items()})
     audit.record(MemberAction.SHOWN_CHANGED, person, actor=actor, now=now, about=about)

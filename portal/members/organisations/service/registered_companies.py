@@ -1,6 +1,6 @@
 """Taking over what the register of companies tells of one."""
 
-from portal.members.organisations.service.organisations import Facts, Registration
+from portal.members.organisations.service.organisations import Facts, RegistryNumber
 from portal.models import NumberKind, OrganisationKind
 from portal.registers.companies import RegisteredCompany, everyday_name
 
@@ -17,9 +17,9 @@ KINDS = {
 }
 
 
-def registration_of(company: RegisteredCompany) -> Registration:
+def registration_of(company: RegisteredCompany) -> RegistryNumber:
     """Return where a company is registered."""
-    return Registration(
+    return RegistryNumber(
         number_kind=NumberKind.NORWEGIAN,
         number=company.number,
         legal_form=company.legal_form,

@@ -8,7 +8,7 @@ from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
-from portal.core.errors import NotAllowed, present
+from portal.core.errors import NotAllowed, require_found
 from portal.members.accounts.views.redirects import next_path, redirect_from_former, url_with_next
 from portal.members.blueprint import bp
 from portal.members.organisations import policy
@@ -124,7 +124,7 @@ def known_by_number(country: str, number: str, *, actor: Actor) -> Organisation:
     The number is what is needed to ask: nothing but the name is shown.
     """
     require_confirmed_email(actor=actor)
-    return present(organisations_service.organisation_by_number(country, number))
+    return require_found(organisations_service.organisation_by_number(country, number))
 
 
 @bp.route("/organisations/join/<country>/<path:number>", methods=["GET", "POST"])

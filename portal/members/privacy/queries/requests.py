@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import exists, select
 from sqlalchemy.orm import aliased, joinedload
 
-from portal.core.errors import present
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.members.accounts.queries.current_texts import TEXTS
 from portal.models import (
@@ -99,7 +99,7 @@ def own_request(id: UUID, *, actor: Actor) -> PrivacyRequest:
     rows = select(PrivacyRequest).where(
         PrivacyRequest.id == id, PrivacyRequest.person_id == actor.id
     )
-    return present(db.session.scalar(rows))
+    return require_found(db.session.scalar(rows))
 
 
 def consents(*, actor: Actor) -> Sequence[ResultRow]:
@@ -120,7 +120,9 @@ def accepted_text(id: UUID, *, actor: Actor) -> PageRevision:
     accepted = exists().where(
         ConsentEvent.revision_id == PageRevision.id, ConsentEvent.person_id == actor.id
     )
-    return present(db.session.scalar(select(PageRevision).where(PageRevision.id == id, accepted)))
+    return require_found(
+        db.session.scalar(select(PageRevision).where(PageRevision.id == id, accepted))
+    )
 
 
 def texts_to_read(person_id: UUID) -> Sequence[ResultRow]:
@@ -166,7 +168,7 @@ def announceable_texts() -> Sequence[ResultRow]:
 def request(id: UUID, *, actor: Actor) -> PrivacyRequest:
     """Find a request that this person may see."""
     rows = PrivacyRequest.visible_to(actor).where(PrivacyRequest.id == id)
-    return present(
+    return require_found(
         db.session.scalar(
             rows.options(
                 joinedload(PrivacyRequest.person),
@@ -204,7 +206,9 @@ def runs(mark: str | None, *, actor: Actor) -> PageOfRows:
 
 def run(id: UUID, *, actor: Actor) -> RetentionRun:
     """Find a retention run."""
-    return present(db.session.scalar(RetentionRun.visible_to(actor).where(RetentionRun.id == id)))
+    return require_found(
+        db.session.scalar(RetentionRun.visible_to(actor).where(RetentionRun.id == id))
+    )
 
 
 def alone_in(person_id: UUID) -> Sequence[str]:
@@ -278,4 +282,4 @@ def current_text(id: UUID, *, actor: Actor) -> PageRevision:
         PageRevision.id == id, PageRevision.id.in_(select(Page.revision_id)),
         PageRevision.page_key.in_(TEXTS),
     )  # fmt: skip
-    return present(db.session.scalar(rows))
+    return require_found(db.session.scalar(rows))

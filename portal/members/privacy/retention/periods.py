@@ -8,7 +8,7 @@ from portal.members.privacy import policy
 from portal.members.privacy.audit_actions import PrivacyAction
 from portal.models import Actor, Cluster
 from portal.platform import audit, cluster
-from portal.platform.audit import About
+from portal.platform.audit import AuditContext
 from portal.platform.language import in_both
 from portal.platform.versions import require_version
 
@@ -28,6 +28,6 @@ def change_periods(
     row.note_years, row.figure_years = notes, figures
     years = {"note_years": notes, "figure_years": figures}
     in_words = audit.in_both("part", in_both(Sentence(PERIODS, years)))
-    about = About(details=years | in_words, internal=True)
+    about = AuditContext(details=years | in_words, internal=True)
     audit.record(PrivacyAction.PERIODS_CHANGED, row, actor=actor, now=now, about=about)
-    cluster.forget()
+    cluster.forget_profile()

@@ -52,7 +52,7 @@ def ask_privacy(form: AskForm) -> ResponseReturnValue:
 
 
 @bp.post("/account/privacy/<uuid:id>/withdraw")
-@allows(policy.withdraws, on=requests.own_request, form=Form)
+@allows(policy.withdraws_request, on=requests.own_request, form=Form)
 def withdraw_privacy(row: PrivacyRequest, form: Form) -> ResponseReturnValue:
     """Take back what one asked."""
     service.withdraw(row, actor=current_actor(), now=request_time())

@@ -61,7 +61,7 @@ def enter_privacy_request(form: EnterForm) -> ResponseReturnValue:
 
 
 @bp.get("/admin/privacy/<uuid:id>")
-@allows(policy.handles, on=requests.request)
+@allows(policy.handles_request, on=requests.request)
 def privacy_request(row: PrivacyRequest) -> ResponseReturnValue:
     """Show a request, what would be erased, and what can be done next."""
     actor, now = current_actor(), request_time()
@@ -93,7 +93,7 @@ def request_at(id: UUID, _move: str, *, actor: Actor) -> PrivacyRequest:
     "/admin/privacy/<uuid:id>/<any('check', 'extend', 'refuse', 'strike', 'finish'):move>",
     methods=["GET", "POST"],
 )
-@allows(policy.handles, on=request_at, form=StepForm)
+@allows(policy.handles_request, on=request_at, form=StepForm)
 def step_privacy_request(row: PrivacyRequest, form: StepForm) -> ResponseReturnValue:
     """Take a request one step further, and say how or why."""
     move = (request.view_args or {})["move"]
@@ -107,7 +107,7 @@ def step_privacy_request(row: PrivacyRequest, form: StepForm) -> ResponseReturnV
 
 
 @bp.route("/admin/privacy/<uuid:id>/erase", methods=["GET", "POST"])
-@allows(policy.finishes, on=requests.request, form=EraseForm, fresh=True)
+@allows(policy.finishes_request, on=requests.request, form=EraseForm, fresh=True)
 def erase_person(row: PrivacyRequest, form: EraseForm) -> ResponseReturnValue:
     """Erase somebody, as the second of two."""
     now = request_time()
@@ -172,7 +172,7 @@ def clearing(row: RetentionRun) -> ResponseReturnValue:
 
 
 @bp.post("/admin/clearing/<uuid:id>/run")
-@allows(policy.clears, on=requests.run, form=Form, fresh=True)
+@allows(policy.runs_retention, on=requests.run, form=Form, fresh=True)
 def run_clearing(row: RetentionRun, form: Form) -> ResponseReturnValue:
     """Start a retention run."""
     retention_runs.start(row, actor=current_actor(), now=request_time())
@@ -187,7 +187,7 @@ def announceable_texts() -> ResponseReturnValue:
 
 
 @bp.route("/admin/privacy/texts/<uuid:id>/announce", methods=["GET", "POST"])
-@allows(policy.announces, on=requests.current_text, form=AnnounceForm)
+@allows(policy.announces_revision, on=requests.current_text, form=AnnounceForm)
 def announce_text(text: PageRevision, form: AnnounceForm) -> ResponseReturnValue:
     """Ask everybody to accept a text as it stands, and say what is new."""
     if not form.accepted:

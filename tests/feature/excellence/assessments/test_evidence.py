@@ -421,7 +421,7 @@ def filed(app, owner, code, until=99):
             id=uuid7(), code=code, title="Action plan", owner_id=owner.id, due_on=days(until).date()
         )
         upload = files.check_upload(PDF, "plan.pdf")
-        document.file = files.keep(
+        document.file = files.store_upload(
             upload, owner_type="evidence_document", owner_id=document.id, actor=None
         )
         db.session.add(document)
@@ -433,4 +433,4 @@ def stored_for(app, owner_type, owner_id):
     """Store a file that belongs to something; return which it is."""
     with app.app_context(), transaction():
         upload = files.check_upload(PDF, "other.pdf")
-        return files.keep(upload, owner_type=owner_type, owner_id=owner_id, actor=None).id
+        return files.store_upload(upload, owner_type=owner_type, owner_id=owner_id, actor=None).id

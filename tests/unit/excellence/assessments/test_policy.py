@@ -19,11 +19,11 @@ PEOPLE = {
 }
 OFFICE = {"office", "boss"}
 TABLE = {
-    "office": ((), OFFICE),
-    "prepares": ((object(),), OFFICE),
-    "does": ((Thing(owner_id=OWNER),), OFFICE | {"owner"}),
+    "membership_staff": ((), OFFICE),
+    "prepares_assessment": ((object(),), OFFICE),
+    "completes_task": ((Thing(owner_id=OWNER),), OFFICE | {"owner"}),
     "is_expert": ((), {"expert"}),
-    "judges": ((object(),), {"expert"}),
+    "scores_assessment": ((object(),), {"expert"}),
 }
 
 

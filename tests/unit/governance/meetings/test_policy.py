@@ -40,24 +40,27 @@ ITEM = Thing(meeting=MEETING)
 FOLLOW_UP = Thing(owner_id=PEOPLE["owner"].id, resolution=MEETING, closed_at=None)
 TABLE = {
     "reads_meetings": (Thing(id=BODY), SEATS | OFFICE),
-    "plans": (Thing(id=BODY), LEADS),
-    "prepares": (MEETING, LEADS),
+    "plans_meetings": (Thing(id=BODY), LEADS),
+    "prepares_business": (MEETING, LEADS),
     "prepares_item": (ITEM, LEADS),
     "prepares_paper": (Thing(item=ITEM), LEADS),
-    "lets_back": (Thing(item=ITEM, person_id=PEOPLE["chair"].id), LEADS - {"chair"}),
-    "lets_back_in_writing": (
+    "ends_recusal": (Thing(item=ITEM, person_id=PEOPLE["chair"].id), LEADS - {"chair"}),
+    "ends_recusal_in_writing": (
         Thing(procedure=MEETING, seat=Thing(person_id=PEOPLE["chair"].id)),
         LEADS - {"chair"},
     ),
-    "attends": (MEETING, SEATS),
-    "approves": (MEETING, set(PEOPLE) - OFFICE),  # of those who see it: who was there has no seat
+    "sits_in_body": (MEETING, SEATS),
+    "approves_minutes": (
+        MEETING,
+        set(PEOPLE) - OFFICE,
+    ),  # of those who see it: who was there has no seat
     "attends_item": (ITEM, SEATS),
     "attends_or_prepares_item": (ITEM, SEATS | OFFICE),
     "answers_meeting": (Thing(meeting=MEETING), SEATS),
-    "portal_or_prepares": (MEETING, LEADS | {"portal"}),
-    "sees_to": (FOLLOW_UP, LEADS | {"owner"}),
+    "portal_or_preparer": (MEETING, LEADS | {"portal"}),
+    "handles_follow_up": (FOLLOW_UP, LEADS | {"owner"}),
     "reads_follow_up": (Thing(body_id=BODY, audience=GovernanceAudience.BODY), SEATS | OFFICE),
-    "drops": (FOLLOW_UP, LEADS | {"portal"}),
+    "drops_follow_up": (FOLLOW_UP, LEADS | {"portal"}),
 }
 
 
@@ -69,7 +72,7 @@ def test_who_may(name):
 
 
 def test_the_office_is_staff_who_look_after_members():
-    assert {who for who, actor in PEOPLE.items() if policy.office(actor)} == OFFICE
+    assert {who for who, actor in PEOPLE.items() if policy.membership_staff(actor)} == OFFICE
 
 
 def test_an_account_alone_is_not_inside():
@@ -83,4 +86,4 @@ def test_every_policy_is_written_out():
         name for name, each in inspect.getmembers(policy, inspect.isfunction)
         if each.__module__ == policy.__name__
     }  # fmt: skip
-    assert names == set(TABLE) | {"office", "is_inside"}
+    assert names == set(TABLE) | {"membership_staff", "is_inside"}

@@ -62,13 +62,13 @@ OPEN, DONE = (
 RIGHT = Thing(organisation_id=OURS, deputy_id=PEOPLE["deputy"].id)
 RUNNING = {"office", "candidate", "portal admin", "chair"}
 TABLE = {
-    "runs": (OPEN, RUNNING),
-    "runs_candidate": (Thing(ballot=OPEN), RUNNING),
-    "certifies": (OPEN, RUNNING - {"candidate"}),
-    "cancels": (OPEN, RUNNING - {"candidate"}),
+    "manages_ballot": (OPEN, RUNNING),
+    "manages_candidate": (Thing(ballot=OPEN), RUNNING),
+    "certifies_ballot": (OPEN, RUNNING - {"candidate"}),
+    "cancels_ballot": (OPEN, RUNNING - {"candidate"}),
     "reads_voters": (OPEN, RUNNING),
     "names_deputy": (RIGHT, {"representative", "administrator"}),
-    "votes": (RIGHT, {"representative", "administrator", "deputy"}),
+    "casts_vote": (RIGHT, {"representative", "administrator", "deputy"}),
     "is_deputy": (RIGHT, {"deputy"}),
     "is_the_portal": (OPEN, {"portal"}),
 }
@@ -83,8 +83,8 @@ def test_who_may_do_what(name):
 def test_every_policy_has_its_row():
     ours = inspect.getmembers(policy, inspect.isfunction)
     names = {name for name, function in ours if function.__module__ == policy.__name__}
-    assert names == TABLE.keys() | {"office"}
-    office = {kind for kind in PEOPLE if policy.office(PEOPLE[kind])}
+    assert names == TABLE.keys() | {"membership_staff"}
+    office = {kind for kind in PEOPLE if policy.membership_staff(PEOPLE[kind])}
     assert office == RUNNING - {"chair"}
 
 
@@ -93,8 +93,8 @@ def test_a_certified_protocol_is_read_by_all_who_see_the_vote():
 
 
 def test_a_deputy_who_belongs_to_no_member_votes_no_more():
-    assert not policy.votes(somebody(5), RIGHT)
-    assert policy.votes(somebody(5, "representative", of=THEIRS), RIGHT)
+    assert not policy.casts_vote(somebody(5), RIGHT)
+    assert policy.casts_vote(somebody(5, "representative", of=THEIRS), RIGHT)
 
 
 #: Every move as (from, name): (who makes it, to).

@@ -7,21 +7,21 @@ from wtforms.validators import InputRequired
 
 from portal.core.addresses import email_address, name_beside
 from portal.platform import language
-from portal.platform.newcomers import InvitedPerson
+from portal.platform.invitees import InvitedPerson
 from portal.web.forms.addresses import ADDRESS
-from portal.web.forms.fields import MaxLength, Trimmed
+from portal.web.forms.fields import MaxLength, TrimmedField
 from portal.web.forms.form import BlankForm, Form
 
 
 class InvitationFields(Form):
     """Ask somebody by their address; who is new here has a name, too."""
 
-    email = Trimmed(
+    email = TrimmedField(
         _("E-mail"),
         filters=[email_address],
         validators=[InputRequired(_("Write their e-mail address.")), *ADDRESS],
     )
-    name = Trimmed(
+    name = TrimmedField(
         _("Name, if they are new here"),
         validators=[MaxLength(120)],
     )
@@ -31,7 +31,7 @@ class InvitationFields(Form):
         default=language.current,
     )
 
-    def validate_email(self, field: Trimmed) -> None:
+    def validate_email(self, field: TrimmedField) -> None:
         """Take the name that was copied along with the address: another may stand there still."""
         self.name.data = name_beside(field.raw_data[0]) or self.name.data
 

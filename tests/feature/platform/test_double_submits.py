@@ -8,7 +8,7 @@ from portal.core import clock
 from portal.extensions import db
 from portal.models import Reminder
 from portal.platform import jobs
-from portal.platform.repeats import REMEMBERED, is_repeat
+from portal.platform.double_submits import REMEMBERED, is_repeat
 
 
 @pytest.mark.both_databases
