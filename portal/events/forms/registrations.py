@@ -214,9 +214,8 @@ class PeopleForm(Form):
     def refuse(self, refusal: Mistake | Clash) -> None:
         """Find the row that a mistake is about: empty rows were left out when they were counted."""
         if isinstance(refusal, Mistake) and refusal.field == "client_token":
-            self.client_token.data = (
-                tokens.new_secret()
-            )  # what is sent next is another registration
+            # What is sent next is another registration.
+            self.client_token.data = tokens.new_secret()
             self.say_saved(language.translate_sentence(refusal.reason))
             return
         about = NUMBERED.fullmatch(refusal.field) if isinstance(refusal, Mistake) else None

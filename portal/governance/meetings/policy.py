@@ -74,9 +74,8 @@ def sits_in_body(actor: Actor, thing: OfBody) -> bool:
 
 def approves_minutes(actor: Actor, meeting: BodyMeeting) -> bool:
     """Those who have a seat in the body, and those who have left it and were there."""
-    return sits_in_body(actor, meeting) or not membership_staff(
-        actor
-    )  # nobody else sees the meeting
+    # Nobody else sees the meeting.
+    return sits_in_body(actor, meeting) or not membership_staff(actor)
 
 
 def attends_item(actor: Actor, item: AgendaItem) -> bool:

@@ -403,9 +403,8 @@ def vacate(seat: BodySeat, days: SeatPeriod, *, actor: Actor, now: datetime) -> 
         raise Mistake("ends_on", BEFORE_THE_SEAT)
     if not seat.awaits_successor:
         close(seat, HANDED_ON, actor=actor, now=term.starts_at)
-    elif seat.ends_at and policy.gives_seats(
-        actor, seat.body
-    ):  # the portal heard of the leaving late
+    elif seat.ends_at and policy.gives_seats(actor, seat.body):
+        # The portal heard of the leaving late.
         seat.ends_at = max(seat.starts_at, min(seat.ends_at, term.starts_at))
     seat.awaits_successor = False
     db.session.flush()

@@ -50,10 +50,8 @@ TABLE = {
         LEADS - {"chair"},
     ),
     "sits_in_body": (MEETING, SEATS),
-    "approves_minutes": (
-        MEETING,
-        set(PEOPLE) - OFFICE,
-    ),  # of those who see it: who was there has no seat
+    # Of those who see it: who was there has no seat.
+    "approves_minutes": (MEETING, set(PEOPLE) - OFFICE),
     "attends_item": (ITEM, SEATS),
     "attends_or_prepares_item": (ITEM, SEATS | OFFICE),
     "answers_meeting": (Thing(meeting=MEETING), SEATS),
