@@ -56,7 +56,7 @@ class Moment(TypeDecorator[datetime]):
 
 
 class PersonName(TypeDecorator[str]):
-    """The name of a person. Whoever was erased has none, and is called what `nameless` says."""
+    """The name of a person. Whoever was erased has none, and is shown as `erased_name` says."""
 
     impl = String
     cache_ok = True

@@ -207,7 +207,7 @@ class KeyedButton(BlankForm):
 
 
 class EditedVersion(DisplayValue, WholeField):
-    """The version that was on the screen when somebody began to edit; pair it with `Edited`."""
+    """The version that was on the screen when somebody began to edit, in a `VersionedForm`."""
 
     widget = HiddenInput()
 

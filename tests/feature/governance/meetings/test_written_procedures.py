@@ -451,7 +451,7 @@ def test_answers_that_somebody_counts_while_the_job_runs_are_counted_once(
         browser.sign_in(people[0])
         browser.press("governance.procedure", "Count the answers", id=poll.id)
 
-    with meanwhile(app, count, after=(queries, "due")):
+    with meanwhile(app, count, after=(queries, "due_procedures")):
         close(app, at)
     assert session.scalars(select(Resolution)).one() is poll.resolution
 
