@@ -161,3 +161,11 @@ def test_an_hour_of_the_manager_is_on_the_desk_of_colleagues(browser, make, coho
     assert "meet the companies?" in browser.get("site.desk").text
     browser.sign_in(cohort.manager)
     assert "meet the companies?" not in browser.get("site.desk").text
+
+
+def test_an_hour_of_the_managers_company_is_on_the_desk_of_colleagues(browser, make, cohort, hour):
+    cohort.manager = make.staff("programmes")
+    make.Affiliation(person=cohort.manager, organisation=hour.participation.organisation)
+    assert "meet the companies?" in browser.get("site.desk").text
+    browser.sign_in(cohort.manager)
+    assert "meet the companies?" not in browser.get("site.desk").text
