@@ -152,10 +152,18 @@ class CallOffForm(BlankForm):
     )
 
 
-class ReplyForm(BlankForm):
+class ReplyForm(Form):
     """What the company answers."""
 
+    seen_version = SeenVersion()
     text = Prose(_("Your answer"), [InputRequired(_("Write an answer.")), TEXT])
+
+    @classmethod
+    def about(cls, help_request: HelpRequest) -> Self:
+        """Note which question is on the screen."""
+        form = cls()
+        form.seen_version.current = help_request.version
+        return form
 
 
 class DeliverForm(Form):

@@ -38,6 +38,9 @@ from portal.platform.versions import require_version
 ANSWERED = Sentence(N_("This request waits for no answer now."))
 NO_QUESTION = Sentence(N_("No question is open any more: it was answered or taken back."))
 ASKED_ANEW = Sentence(N_("Another question was asked meanwhile. Go back and read it first."))
+READ_LAST_QUESTION = Sentence(
+    N_("The request has changed since you opened this page. Read the last question, then send.")
+)
 CHANGED = Sentence(
     N_("The offer was changed since you opened this page. Read it once more, then ask.")
 )
@@ -183,8 +186,12 @@ def ask_company(request: HelpRequest, text: str, *, actor: Actor, now: datetime)
     notify_company(request, letters.QUESTIONED, text=text, now=now)
 
 
-def reply(request: HelpRequest, text: str, *, actor: Actor, now: datetime) -> None:
-    """Answer the question."""
+def reply(
+    request: HelpRequest, text: str, *, version: int | None = None, actor: Actor, now: datetime
+) -> None:
+    """Answer the question, unless another was asked since that `version` was read."""
+    if is_asked_anew(request, version):
+        raise Mistake("seen_version", READ_LAST_QUESTION)
     step = end_question(request, "reply", actor=actor, now=now)
     write(request, text, from_us=False, actor=actor, now=now)
     record(HelpAction.REPLIED, request, step, actor=actor, now=now)
@@ -196,11 +203,16 @@ def drop_question(
     request: HelpRequest, *, version: int | None = None, actor: Actor, now: datetime
 ) -> None:
     """Take back a question that was settled in another way."""
-    lock(request)
-    if request.state is HelpState.QUESTIONED and version not in {None, request.version}:
+    if is_asked_anew(request, version):
         raise Refused(ASKED_ANEW)
     step = end_question(request, "drop_question", actor=actor, now=now)
     record(HelpAction.QUESTION_DROPPED, request, step, actor=actor, now=now)
+
+
+def is_asked_anew(request: HelpRequest, version: int | None) -> bool:
+    """Lock a request, and tell whether its open question may be another than the one read."""
+    lock(request)
+    return request.state is HelpState.QUESTIONED and version not in {None, request.version}
 
 
 def end_question(request: HelpRequest, move: str, *, actor: Actor, now: datetime) -> Step:

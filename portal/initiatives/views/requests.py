@@ -194,7 +194,8 @@ def reply(help_request: HelpRequest, form: ReplyForm) -> ResponseReturnValue:
     """Answer what was asked back."""
     if not form.accepted:
         return render_request(help_request, form)
-    service.reply(help_request, form.text.data or "", actor=current_actor(), now=request_time())
+    text, version = form.text.data or "", form.seen_version.data
+    service.reply(help_request, text, version=version, actor=current_actor(), now=request_time())
     flash(_("They have your answer."), "good")
     return back_to(help_request)
 

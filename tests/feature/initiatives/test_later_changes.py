@@ -7,6 +7,7 @@ from sqlalchemy import select
 
 from portal.models import AidEntry, BenefitUse, HelpState, InitiativePartner, OutgoingMail, VatCode
 from tests.feature.initiatives.request_steps import NOW, answer, ask, only
+from tests.support.browser import data_to_submit
 
 pytestmark = pytest.mark.usefixtures("that_day")
 
@@ -210,3 +211,24 @@ def test_an_old_page_takes_back_no_newer_question(browser, make, session, member
     answer(browser, request, expert.person, answer="question", text="In which format?")
     page = browser.send("initiatives.drop_question", seen, id=request.id, expect=409)
     assert "Another question was asked meanwhile" in page.text
+
+
+def test_an_old_page_answers_no_newer_question(
+    browser, another_browser, make, session, member, item, expert
+):
+    ask(browser, make, member, item)
+    request, company = only(session), another_browser
+    answer(browser, request, expert.person, answer="question", text="How many pictures?")
+    company.sign_in(request.asked_by, now=NOW)
+    old = company.get("initiatives.help_request", id=request.id).select_one("[action$=reply]")
+    browser.press("initiatives.help_request", "Take back the question", id=request.id)
+    answer(browser, request, expert.person, answer="question", text="In which format?")
+    typed = data_to_submit(old) | {"text": "Ten thousand."}
+    page = company.send("initiatives.reply", typed, id=request.id, expect=422)
+    assert "Read the last question" in page.main.text
+    assert "In which format?" in page.main.text
+    assert request.state is HelpState.QUESTIONED
+    kept = data_to_submit(page.select_one("[action$=reply]"))
+    assert kept["text"] == "Ten thousand."
+    company.send("initiatives.reply", kept, id=request.id)
+    assert request.state is HelpState.ASKED
