@@ -103,15 +103,17 @@ from portal.models.governance.consultations import (
 from portal.models.governance.meetings import (
     AgendaItem as AgendaItem,
     BodyMeeting as BodyMeeting,
-    FollowUp as FollowUp,
     MeetingAttendance as MeetingAttendance,
     MeetingMinutes as MeetingMinutes,
     MemberAttendance as MemberAttendance,
     Recusal as Recusal,
+    stepped_out_of as stepped_out_of,
+)
+from portal.models.governance.resolutions import (
+    FollowUp as FollowUp,
     Resolution as Resolution,
     WrittenAnswer as WrittenAnswer,
     WrittenProcedure as WrittenProcedure,
-    stepped_out_of as stepped_out_of,
 )
 from portal.models.governance.strategies import (
     Strategy as Strategy,

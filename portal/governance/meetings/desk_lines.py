@@ -242,14 +242,12 @@ def meetings_under_way(*, actor: Actor, now: datetime) -> DeskQuery | None:
     )
 
 
-def minutes_to_approve(*, actor: Actor, now: datetime) -> DeskQuery | None:
+def minutes_to_approve(*, actor: Actor, now: datetime) -> DeskQuery:
     """Select the minutes that await approval by the actor or a member they represent.
 
     Those were there: the person with a vote, the member whoever spoke for it.
-    A person who has left the body is still asked, unless they are of the office.
+    A person who has left the body is still asked.
     """
-    if not actor.seats and policy.membership_staff(actor):
-        return None
     seats = select(BodySeat.id).where(actor.is_proven_as(BodySeat.person_id))
     in_person, for_member = (
         exists().where(
@@ -265,10 +263,9 @@ def minutes_to_approve(*, actor: Actor, now: datetime) -> DeskQuery | None:
         )
     )
     sits = BodyMeeting.body_id.in_(actor.body_ids)
-    as_person = sits & in_person if policy.membership_staff(actor) else in_person
     return select(*columns(number=case((in_person, 1), else_=0), **OF_MEETING)).where(
         BodyMeeting.state == BodyMeetingState.MINUTED,
-        as_person | (sits & for_member),
+        in_person | (sits & for_member),
     )
 
 

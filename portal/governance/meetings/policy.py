@@ -74,8 +74,9 @@ def sits_in_body(actor: Actor, thing: OfBody) -> bool:
 
 def approves_minutes(actor: Actor, meeting: BodyMeeting) -> bool:
     """Those who have a seat in the body, and those who have left it and were there."""
-    # Nobody else sees the meeting.
-    return sits_in_body(actor, meeting) or not membership_staff(actor)
+    if sits_in_body(actor, meeting) or not membership_staff(actor):  # nobody else sees the meeting
+        return True
+    return any(seat.person_id == actor.id for seat in meeting.present_seats)
 
 
 def attends_item(actor: Actor, item: AgendaItem) -> bool:

@@ -26,7 +26,7 @@ from portal.models.governance.ballot_words import (
     BallotState,
 )
 from portal.models.governance.bodies import Body
-from portal.models.governance.meetings import Resolution
+from portal.models.governance.resolutions import Resolution
 from portal.models.members.organisations import Organisation
 from portal.models.members.people import Person
 from portal.models.members.words import StaffRole

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Mapped, mapped_column, relationship
 from portal.models.actor import Actor
 from portal.models.base import Row
 from portal.models.governance.bodies import Body
-from portal.models.governance.meetings import Resolution
+from portal.models.governance.resolutions import Resolution
 from portal.models.governance.strategy_words import StrategyState
 from portal.models.governance.words import GovernanceAudience
 from portal.models.members.people import Person

@@ -104,7 +104,7 @@ def meeting(meeting: BodyMeeting) -> ResponseReturnValue:
         prepares=policy.prepares_business(actor, meeting),
         attends=policy.sits_in_body(actor, meeting),
         reads_meetings=policy.reads_meetings(actor, meeting.body),
-        moves={move.name for move in MEETING.open_to(meeting, actor=actor)},
+        moves={name for name in ("hold", "cancel") if MEETING.offers(name, meeting, actor=actor)},
         begun=meeting.starts_at <= now, missed=rules.is_missed(meeting, now=now),
         joins=rules.is_joined_now(meeting, now=now),
         panels=of_unminuted_meeting(meeting, actor=actor, now=now),

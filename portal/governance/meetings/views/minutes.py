@@ -106,7 +106,7 @@ def minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     waiting = service.pending_approvers(meeting, there, now=now) if minuted else ()
     came = [row for row in there if row.seat.person_id == actor.id and row.was_there]
     may_approve = any(map(rules.can_still_approve, came)) or members.approves
-    answers = minuted and policy.approves_minutes(actor, meeting)
+    answers = minuted and (bool(came) or policy.sits_in_body(actor, meeting))
     waits = bool(waiting or members.waiting)
     return render_template(
         "governance/meetings/minutes.html", meeting=meeting, read=read, members=members,
@@ -114,7 +114,7 @@ def minutes(meeting: BodyMeeting) -> ResponseReturnValue:
         corrections=corrections(there, members.disputing, read, actor=actor),
         approves=may_approve and answers,
         corrects=(may_approve or bool(came)) and answers,
-        moves={move.name for move in MEETING.open_to(meeting, actor=actor)},
+        moves={name for name in ("reopen", "settle") if MEETING.offers(name, meeting, actor=actor)},
         settled=minuted and is_undisputed(read, members.disputing, waits=waits, now=now),
         panels=of_meeting(meeting, actor=actor, now=now),
     )  # fmt: skip

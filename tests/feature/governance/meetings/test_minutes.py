@@ -330,18 +330,6 @@ def test_where_all_have_left_the_first_approval_locks_nobody_out(browser, sessio
     assert sent.state is BodyMeetingState.APPROVED
 
 
-def test_the_office_without_a_seat_corrects_minutes_and_answers_none(
-    browser, make, session, sent, eva
-):
-    leave(session, sent, eva)
-    make.StaffGrant(person=eva, role="membership")
-    browser.sign_in(eva)
-    page = browser.get("governance.minutes", id=sent.id).main.text
-    assert "Correct the minutes" in page
-    assert "Approve the minutes" not in page
-    assert "Ask for a correction" not in page
-
-
 def test_the_last_approval_does_not_pass_over_a_correction_of_who_has_left(
     browser, session, sent, people
 ):

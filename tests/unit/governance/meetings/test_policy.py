@@ -35,7 +35,7 @@ PEOPLE = {
 OFFICE = {"office", "portal admin"}
 LEADS = {"chair", "secretary"} | OFFICE
 SEATS = {"chair", "secretary", "member", "observer"}
-MEETING = Thing(body_id=BODY)
+MEETING = Thing(body_id=BODY, present_seats=[Thing(person_id=PEOPLE["portal admin"].id)])
 ITEM = Thing(meeting=MEETING)
 FOLLOW_UP = Thing(owner_id=PEOPLE["owner"].id, resolution=MEETING, closed_at=None)
 TABLE = {
@@ -51,7 +51,7 @@ TABLE = {
     ),
     "sits_in_body": (MEETING, SEATS),
     # Of those who see it: who was there has no seat.
-    "approves_minutes": (MEETING, set(PEOPLE) - OFFICE),
+    "approves_minutes": (MEETING, set(PEOPLE) - {"office"}),
     "attends_item": (ITEM, SEATS),
     "attends_or_prepares_item": (ITEM, SEATS | OFFICE),
     "answers_meeting": (Thing(meeting=MEETING), SEATS),
