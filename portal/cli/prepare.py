@@ -101,7 +101,7 @@ def fill(settings: Settings) -> None:
 
 def welcome(settings: Settings) -> str:
     """Return what to print once the portal answers."""
-    lines = [f"\nThe portal is at {settings.base_url} and Ctrl-C ends it."]
+    lines = [f"\nThe portal is at {settings.base_url}"]
     lines.append(f"Its instance folder is {settings.instance}")
     if settings.instance.stat().st_mode & stat.S_IXOTH:  # one that was made beforehand
         lines.append("Every user of this machine can read what is in it: close it with chmod 700.")

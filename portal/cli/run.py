@@ -74,7 +74,7 @@ def watch(
                 sys.exit(f"The {name} has ended by itself, so the portal stops; see above.")
         if not ready and answers(health):
             ready = True
-            click.echo(welcome)
+            click.echo(f"{welcome}\nCtrl-C ends it.")
         time.sleep(0.2)
     click.echo("\nFinishing what is being done …", err=True)
 
