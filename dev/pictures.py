@@ -13,7 +13,7 @@ from pathlib import Path
 
 from playwright.sync_api import sync_playwright
 
-from portal.cli.run import answers
+from portal.cli.run import is_healthy
 from tests.support import chromium
 
 ROOT = Path(__file__).parents[1]
@@ -51,7 +51,7 @@ def demo() -> Iterator[str]:
 def wait(process: subprocess.Popen[bytes], address: str) -> None:
     """Wait until the demo answers."""
     until = time.monotonic() + PATIENCE
-    while not answers(f"{address}/healthz"):
+    while not is_healthy(f"{address}/healthz"):
         if process.poll() is not None or time.monotonic() > until:
             sys.exit("The demo did not start, so there are no pictures; see above.")
         time.sleep(0.2)

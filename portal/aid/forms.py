@@ -8,8 +8,7 @@ from decimal import Decimal
 from typing import Any, ClassVar, Self
 
 from flask import request
-from flask_babel import LazyString, gettext, ngettext
-from flask_babel import lazy_gettext as _
+from flask_babel import LazyString, gettext, lazy_gettext as _, ngettext
 from wtforms import BooleanField, Field, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, Optional, Regexp, ValidationError

@@ -20,4 +20,4 @@ def propose_links() -> None:
 def remind_of_register() -> None:
     """Remind of grants that have to be in the public register soon."""
     with transaction():
-        ledger.remind(now=clock.now())
+        ledger.remind_of_register(now=clock.now())

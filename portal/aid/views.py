@@ -6,8 +6,7 @@ from decimal import Decimal
 
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
-from flask_babel import gettext as _
-from flask_babel import ngettext
+from flask_babel import gettext as _, ngettext
 
 from portal.aid import policy
 from portal.aid.forms import (
@@ -26,8 +25,7 @@ from portal.aid.forms import (
 from portal.aid.list_form import EarlierListForm
 from portal.aid.notices import write_notice, write_rate_of
 from portal.aid.pasted_lines import LONGEST_TEXT, SHORTENED
-from portal.aid.queries import accounts, doubles, rates, waiting
-from portal.aid.queries import ledger as queries
+from portal.aid.queries import accounts, doubles, ledger as queries, rates, waiting
 from portal.aid.rate_fields import RateForm
 from portal.aid.service import ledger, schemes, undertakings
 from portal.aid.service.ledger import AidWords
@@ -123,7 +121,7 @@ def grant(organisation: Organisation, form: GrantForm) -> ResponseReturnValue:
     words = AidWords(scheme=basis, purpose=form.purpose.data or "", key=form.key.data)
     about = form.chosen_place or organisation
     try:
-        ledger.grant(organisation, value, words, about=about, actor=actor, now=now)
+        ledger.grant_aid(organisation, value, words, about=about, actor=actor, now=now)
     except Mistake:
         raise
     except Refused as refusal:
@@ -138,7 +136,7 @@ def enter_earlier(organisation: Organisation, form: FormerPlaceForm) -> Response
     """Enter what an organisation was given before."""
     if not form.accepted:
         return form.page("aid/earlier.html", organisation=organisation)
-    enter(organisation, form, declared=bool(form.grantor.data), about=form.chosen_place)
+    enter_from_form(organisation, form, declared=bool(form.grantor.data), about=form.chosen_place)
     flash(_("Entered."))
     if form.amount.data and not form.grantor.data:
         warn_of_doubles([organisation])
@@ -177,12 +175,12 @@ def declare(organisation: Organisation, form: DeclaredAidForm) -> ResponseReturn
                 organisation, queries.counted_with(organisation.id, on=day)
             ),
         )
-    enter(organisation, form, declared=True)
+    enter_from_form(organisation, form, declared=True)
     flash(_("Thank you. It counts from now on."))
     return back_to(organisation)
 
 
-def enter(
+def enter_from_form(
     organisation: Organisation,
     form: EarlierAidForm,
     *,
@@ -200,7 +198,7 @@ def enter(
         scheme=queries.scheme(form.scheme.data), purpose=form.purpose.data or "",
         grantor=form.grantor.data or "", key=form.key.data,
     )  # fmt: skip
-    ledger.enter(
+    ledger.enter_earlier_aid(
         organisation, value, words, granted_on=day, declared=declared, about=about,
         is_another=form.is_another.data, actor=current_actor(), now=request_time(),
     )  # fmt: skip
@@ -387,7 +385,7 @@ def add_scheme(form: NewSchemeForm) -> ResponseReturnValue:
     """Add a legal basis, with its ceiling."""
     if not form.accepted:
         return form.page("aid/scheme.html", scheme=None)
-    schemes.add(form.data, id=form.key.data, actor=current_actor(), now=request_time())
+    schemes.add_scheme(form.data, id=form.key.data, actor=current_actor(), now=request_time())
     flash(_("Saved."))
     return redirect(url_for(".index"))
 
@@ -400,7 +398,7 @@ def edit_scheme(scheme: AidScheme, form: EditSchemeForm) -> ResponseReturnValue:
         history = audit.timeline(scheme, request.args.get("mark"), internal=True, most=10)
         return form.page("aid/scheme.html", scheme=scheme, history=history)
     version, actor = form.edited_version.data, current_actor()
-    schemes.edit(scheme, form.data, version=version, actor=actor, now=request_time())
+    schemes.edit_scheme(scheme, form.data, version=version, actor=actor, now=request_time())
     flash(_("Saved."))
     return redirect(url_for(".index"))
 

@@ -36,7 +36,7 @@ def catalogues(*, check: bool) -> None:
             "An installed portal has its catalogues compiled already; translate in a checkout."
         )
     compile_all()
-    complaints = sorted(complain()) if check else []
+    complaints = sorted(report_faults()) if check else []
     for complaint in complaints:
         click.echo(complaint, err=True)
     if complaints:
@@ -52,17 +52,17 @@ def compile_all(root: Path = ROOT) -> None:
             continue
         draft = target.with_name(f"{target.name}.{os.getpid()}")
         with draft.open("wb") as file:
-            write_mo(file, read(source))
+            write_mo(file, read_catalogue(source))
         os.utime(draft, ns=(changed_at, changed_at))
         draft.replace(target)
 
 
-def complain(root: Path = ROOT) -> Iterator[str]:
+def report_faults(root: Path = ROOT) -> Iterator[str]:
     """Say of every catalogue what is missing, unsure, left over, or has other gaps."""
     texts = marked_texts(root)
     for source in sorted(root.glob("translations/*/LC_MESSAGES/messages.po")):
         language = source.parts[-3]
-        catalogue = read(source)
+        catalogue = read_catalogue(source)
         known = {_key(message): message for message in catalogue if message.id}
         yield from (f"{language}: “{_say(text)}” is missing" for text in texts - known.keys())
         yield from (f"{language}: “{_say(text)}” is left over" for text in known.keys() - texts)
@@ -93,7 +93,7 @@ def extract_policies(
             yield node.lineno, None, summary, []
 
 
-def read(source: Path) -> Catalog:
+def read_catalogue(source: Path) -> Catalog:
     """Read one catalogue."""
     with source.open("rb") as file:
         return read_po(file, locale=source.parts[-3])

@@ -20,7 +20,7 @@ def audit() -> None:
     """Print every invariant of places that does not hold, and fail if there is one."""
     schema.require_tables()
     with transaction(writing=False):
-        findings = checks.audit(now=clock.now())
+        findings = checks.check_places(now=clock.now())
     for finding in findings:
         row = f"{finding.subject_type} {finding.subject_id}"
         click.echo(f"{finding.invariant:>2}  {row}  {translate_sentence(finding.about)}")

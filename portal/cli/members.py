@@ -10,7 +10,7 @@ from flask.cli import with_appcontext
 
 from portal.cli import schema
 from portal.cli.factors import take_factors
-from portal.cli.renewals import renew
+from portal.cli.renewals import run_renewals
 from portal.cli.retention import retention
 from portal.core import clock
 from portal.core.errors import Refused
@@ -85,7 +85,7 @@ def import_members(
         check_headings(table)
         check_people(table, people_below)
         if dry_run:
-            preview(table, people_below)
+            preview_import(table, people_below)
         else:
             bring_in(table, by, people_below)
     except Refused as refusal:
@@ -106,7 +106,7 @@ def renew_members(
     schema.require_tables()
     with transaction(writing=False):
         actor = acting_staff(by)
-    renew(first.date(), last.date(), code, dry_run=dry_run, actor=actor)
+    run_renewals(first.date(), last.date(), code, dry_run=dry_run, actor=actor)
 
 
 def check_headings(table: Table) -> None:
@@ -144,7 +144,7 @@ def check_people(table: Table, people_below: str | None) -> None:
         )
 
 
-def preview(table: Table, people_below: str | None) -> None:
+def preview_import(table: Table, people_below: str | None) -> None:
     """Say what every row would do, without writing anything."""
     columns, rows = read_list(table)
     defaults = service.guess_settings(rows, columns)
@@ -199,20 +199,20 @@ def bring_in(table: Table, by: str | None, people_below: str | None) -> None:
     """Take the list in, check it, and write it: what is cut short here, the worker finishes."""
     with transaction():
         now, actor = clock.now(), acting_staff(by)
-        row = service.upload(table, actor=actor, now=now)
+        row = service.upload_list(table, actor=actor, now=now)
         defaults = row.defaults | ({"unnamed": people_below} if people_below else {})
-        service.match(row, row.columns, defaults, actor=actor, now=now)
+        service.match_columns(row, row.columns, defaults, actor=actor, now=now)
         id, round = row.id, row.round
-    service.check(id, round, now=clock.now())
+    service.check_rows(id, round, now=clock.now())
     with transaction():
         row = db.session.get_one(MemberImport, id)
         wanted = row.state is ImportState.READY and rules.rows_to_write(row)
-        if wanted and not service.confirm(row, row.version, actor=actor, now=clock.now()):
+        if wanted and not service.confirm_import(row, row.version, actor=actor, now=clock.now()):
             click.echo(f"{TWO} /admin/imports/{id}")
         confirmed = row.state is ImportState.WRITING
     if confirmed:
-        write(id)
-    report(id)
+        write_import(id)
+    report_import(id)
 
 
 def acting_staff(by: str | None) -> Actor:
@@ -230,7 +230,7 @@ def acting_staff(by: str | None) -> Actor:
     return actor_of(people[0], now=now)
 
 
-def write(id: UUID) -> None:
+def write_import(id: UUID) -> None:
     """Write the list part by part, and say how far it has come."""
     more, reported = True, 0
     while more:
@@ -243,7 +243,7 @@ def write(id: UUID) -> None:
             click.echo(f"{handled} of {total} rows written")
 
 
-def report(id: UUID) -> None:
+def report_import(id: UUID) -> None:
     """Say what became of the list, and what was refused and why."""
     with transaction(writing=False):
         row = db.session.get_one(MemberImport, id)

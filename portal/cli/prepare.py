@@ -58,8 +58,8 @@ def make_ready(settings: Settings) -> str:
         static_compression.make_copies(
             statics.worth_compressing(), settings.instance / "compressed"
         )
-        fill(settings)
-        return welcome(settings)
+        prepare_database(settings)
+        return welcome_text(settings)
 
 
 @contextmanager
@@ -73,7 +73,7 @@ def lock_instance(settings: Settings) -> Iterator[None]:
         os.close(folder)
 
 
-def fill(settings: Settings) -> None:
+def prepare_database(settings: Settings) -> None:
     """Bring the database up to date, and load the demo into one that is new and ours.
 
     A marker stands beside the database while the demo is loading. Found at start, it means that
@@ -88,18 +88,18 @@ def fill(settings: Settings) -> None:
     wants_demo = new and settings.demo and _is_own(settings)
     if wants_demo:
         unfinished.touch()
-    say("Preparing the database …" if new else "Bringing the database up to date …")
+    echo_progress("Preparing the database …" if new else "Bringing the database up to date …")
     schema.bring_up_to_date()
     if wants_demo:
-        say("Loading the demo, which can take a minute or two …")
+        echo_progress("Loading the demo, which can take a minute or two …")
         demo.load_demo(settings)
         unfinished.unlink()
     elif index.is_missing():
-        say("Making the index of the search …")
+        echo_progress("Making the index of the search …")
         index.rebuild()
 
 
-def welcome(settings: Settings) -> str:
+def welcome_text(settings: Settings) -> str:
     """Return what to print once the portal answers."""
     lines = [f"\nThe portal is at {settings.base_url}"]
     lines.append(f"Its instance folder is {settings.instance}")
@@ -143,7 +143,7 @@ def health_address(settings: Settings) -> str:
     return f"http://{f'[{host}]' if ':' in host else host}:{settings.port}/healthz"
 
 
-def say(line: str) -> None:
+def echo_progress(line: str) -> None:
     """Tell of progress beside the answer on standard output."""
     print(line, file=sys.stderr, flush=True)
 
@@ -160,7 +160,7 @@ def _holds_real_cluster() -> bool:
 
 
 def _forget_database(settings: Settings) -> None:
-    say("The demo was only half loaded, so it starts again …")
+    echo_progress("The demo was only half loaded, so it starts again …")
     db.engine.dispose()
     for name in ("portal.db", "portal.db-wal", "portal.db-shm"):
         if os.path.exists(settings.instance / name):

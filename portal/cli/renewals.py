@@ -11,8 +11,7 @@ from portal.core.errors import Refused
 from portal.extensions import db
 from portal.members.memberships.queries import renewals as renewals_queries
 from portal.members.memberships.rules.periods import renewal_count
-from portal.members.memberships.service import renewal_runs
-from portal.members.memberships.service import renewals as renewals_service
+from portal.members.memberships.service import renewal_runs, renewals as renewals_service
 from portal.models import Actor, MembershipTier, RenewalOutcome, RenewalRun, RenewalVerdict
 from portal.platform.database import transaction
 from portal.platform.language import translate, translate_sentence
@@ -21,23 +20,23 @@ from portal.platform.language import translate, translate_sentence
 EVERY = 1_000
 
 
-def renew(first: date, last: date, code: str | None, *, dry_run: bool, actor: Actor) -> None:
+def run_renewals(first: date, last: date, code: str | None, *, dry_run: bool, actor: Actor) -> None:
     """Begin a run, say what it would do, and do it: what is cut short here, the worker finishes."""
     try:
         run_id = begin_run(first, last, code, actor=actor)
-        total = preview(run_id)
+        total = preview_run(run_id)
         with transaction():
             run = renewals_queries.run(run_id, actor=actor)
             if dry_run or not total:
-                renewals_service.discard(run, actor=actor, now=clock.now())
+                renewals_service.discard_run(run, actor=actor, now=clock.now())
             else:
-                renewals_service.start(run, run.version, actor=actor, now=clock.now())
+                renewals_service.start_run(run, run.version, actor=actor, now=clock.now())
     except Refused as refusal:
         raise click.ClickException(translate_sentence(refusal.reason)) from refusal
     if dry_run or not total:
         click.echo("Nobody was renewed.")
     else:
-        work(run_id, total)
+        renew_batches(run_id, total)
 
 
 def begin_run(first: date, last: date, code: str | None, *, actor: Actor) -> UUID:
@@ -48,15 +47,15 @@ def begin_run(first: date, last: date, code: str | None, *, actor: Actor) -> UUI
             tier = db.session.scalar(select(MembershipTier).where(MembershipTier.code == code))
             if tier is None:
                 raise click.ClickException(f"There is no kind of membership with the code {code}.")
-        run_id = renewals_service.begin(first, last, tier=tier, actor=actor, now=clock.now()).id
+        run_id = renewals_service.begin_run(first, last, tier=tier, actor=actor, now=clock.now()).id
     more = True
     while more:
         with transaction():
-            more = renewals_service.gather(run_id, now=clock.now())
+            more = renewals_service.gather_members(run_id, now=clock.now())
     return run_id
 
 
-def preview(run_id: UUID) -> int:
+def preview_run(run_id: UUID) -> int:
     """Say whom the run would renew, and who is left out; return how many it would renew."""
     with transaction(writing=False):
         tallies = db.session.get_one(RenewalRun, run_id).tallies
@@ -65,7 +64,7 @@ def preview(run_id: UUID) -> int:
     return renewal_count(tallies)
 
 
-def work(run_id: UUID, total: int) -> None:
+def renew_batches(run_id: UUID, total: int) -> None:
     """Renew lot by lot, and say how far it has come."""
     more, reported = True, 0
     while more:

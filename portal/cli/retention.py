@@ -28,13 +28,13 @@ def retention(*, clear: bool, chosen: tuple[str, ...]) -> None:
     schema.require_tables()
     keys = [rule.key for rule in rules.RULES if not chosen or rule.key in chosen]
     if clear:
-        report(clear_in_batches(keys))
+        report_cleared(clear_in_batches(keys))
         return
     with transaction(writing=False):
         now = clock.now()
         for key in keys:
             rule = rules.BY_KEY[key]
-            click.echo(f"{batches.count(rule, now=now):>8}  {key}: {translate(rule.label)}")
+            click.echo(f"{batches.count_due(rule, now=now):>8}  {key}: {translate(rule.label)}")
     click.echo("Nothing was cleared. To clear it, add --clear.")
 
 
@@ -43,7 +43,7 @@ def clear_in_batches(keys: list[str]) -> dict[str, dict[str, int]]:
     with transaction():
         now = clock.now()
         row = retention_runs.create_run(keys, actor=PORTAL, now=now)
-        retention_runs.start(row, actor=PORTAL, now=now)
+        retention_runs.start_run(row, actor=PORTAL, now=now)
         id = row.id
     more = True
     while more:
@@ -53,7 +53,7 @@ def clear_in_batches(keys: list[str]) -> dict[str, dict[str, int]]:
         return dict(db.session.get_one(RetentionRun, id).tallies)
 
 
-def report(tallies: dict[str, dict[str, int]]) -> None:
+def report_cleared(tallies: dict[str, dict[str, int]]) -> None:
     """Say what was cleared."""
     for key, tally in tallies.items():
         click.echo(f"{tally['done']:>8}  {key}: {translate(rules.BY_KEY[key].label)}")

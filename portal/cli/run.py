@@ -39,13 +39,15 @@ def run() -> None:
     children: dict[str, subprocess.Popen[bytes]] = {}
     try:
         for name, command in PROCESSES.items():
-            children[name] = start(command)
-        watch(children, received, health=prepare.health_address(settings), welcome=welcome)
+            children[name] = start_command(command)
+        watch_processes(
+            children, received, health=prepare.health_address(settings), welcome=welcome
+        )
     finally:
-        end(children, received)
+        end_processes(children, received)
 
 
-def start(command: str) -> subprocess.Popen[bytes]:
+def start_command(command: str) -> subprocess.Popen[bytes]:
     """Start one of the portal's commands in a process group of its own.
 
     So Ctrl-C in the terminal reaches this process alone. The child ends by itself when its standard
@@ -59,7 +61,7 @@ def start(command: str) -> subprocess.Popen[bytes]:
     )
 
 
-def watch(
+def watch_processes(
     children: dict[str, subprocess.Popen[bytes]],
     received: list[float],
     *,
@@ -72,14 +74,14 @@ def watch(
         for name, child in children.items():
             if child.poll() is not None:
                 sys.exit(f"The {name} has ended by itself, so the portal stops; see above.")
-        if not ready and answers(health):
+        if not ready and is_healthy(health):
             ready = True
             click.echo(f"{welcome}\nCtrl-C ends it.")
         time.sleep(0.2)
     click.echo("\nFinishing what is being done …", err=True)
 
 
-def end(children: dict[str, subprocess.Popen[bytes]], received: list[float]) -> None:
+def end_processes(children: dict[str, subprocess.Popen[bytes]], received: list[float]) -> None:
     """Let all finish what they are at; a second signal, or too long a wait, ends them at once."""
     for child in children.values():
         child.terminate()
@@ -95,7 +97,7 @@ def end(children: dict[str, subprocess.Popen[bytes]], received: list[float]) -> 
         child.wait()
 
 
-def answers(address: str) -> bool:
+def is_healthy(address: str) -> bool:
     """Tell whether the portal at this address says that it is well."""
     parts = urlsplit(address)
     connection = http.client.HTTPConnection(parts.hostname or "", parts.port, timeout=2)

@@ -43,10 +43,10 @@ def serve(*, tethered: bool) -> None:
         log_level=LogLevels.error,
         respawn_failed_workers=True,
         workers_kill_timeout=PATIENCE,
-    ).serve(target_loader=partial(load, os.getpid()), wrap_loader=False)
+    ).serve(target_loader=partial(load_app, os.getpid()), wrap_loader=False)
 
 
-def load(parent: int) -> Flask:
+def load_app(parent: int) -> Flask:
     """Put the portal together in a process of the web server, which ends with its main process."""
     share_heap_among_threads()
     watch_parent(parent)

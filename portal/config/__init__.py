@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Self
 
-from portal.config.addresses import is_local, is_loopback, reachable, sqlite_file
+from portal.config.addresses import is_local, is_loopback, reachable_host, sqlite_file
 from portal.config.environment import DEMO_PASSWORD, Environment
 from portal.config.instance_folder import make_private
 from portal.config.issuers import Issuer, read_issuers
@@ -67,7 +67,7 @@ class Settings:
         folder = instance or variables.folder("INSTANCE_DIR", default_instance())
         host = variables.ip_address("LISTEN_ON", "127.0.0.1")
         port = variables.number("PORT", 8000, least=1, most=65535)
-        base_url = variables.public_url("PUBLIC_URL", f"http://{reachable(host)}:{port}")
+        base_url = variables.public_url("PUBLIC_URL", f"http://{reachable_host(host)}:{port}")
         proxies = variables.number("TRUSTED_PROXIES", 0, most=10)
         development = variables.switch("DEVELOPMENT", default=False)
         make_private(folder)

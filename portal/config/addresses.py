@@ -86,7 +86,7 @@ def without_password(url: str) -> str:
     return re.sub(r"(://[^:/\[]*:)(?!\d+(/|$))[^@]+$", r"\1…", url)  # cut off before its host
 
 
-def reachable(host: str) -> str:
+def reachable_host(host: str) -> str:
     """Return the name to write in a link for a server that listens there."""
     if host in ("0.0.0.0", "::", "::1"):  # noqa: S104 - compared, not bound
         return "[::1]" if host == "::1" else "127.0.0.1"

@@ -19,7 +19,7 @@ def slug(text: str, *, between: str = "-") -> str:
     return between.join(words)[:LONGEST].strip(between)
 
 
-def distinct(wanted: str, taken: Collection[str], *, between: str = "-") -> str:
+def distinct_name(wanted: str, taken: Collection[str], *, between: str = "-") -> str:
     """Return a name that nobody has yet: the wanted one, else it with the next free number."""
     number, name = 1, wanted
     while name in taken:

@@ -32,6 +32,7 @@ from portal.demo.scenes import (
     memberships,
     mentors,
     news,
+    organisations as organisations_scene,
     privacy,
     programmes,
     report,
@@ -39,7 +40,6 @@ from portal.demo.scenes import (
     strategy,
     votes,
 )
-from portal.demo.scenes import organisations as organisations_scene
 from portal.demo.steps import Demo
 from portal.extensions import db
 from portal.members.organisations import jobs

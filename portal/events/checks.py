@@ -72,7 +72,7 @@ class Finding:
     event_id: UUID
 
 
-def audit(event_id: UUID | None = None, *, now: datetime) -> list[Finding]:
+def check_places(event_id: UUID | None = None, *, now: datetime) -> list[Finding]:
     """Check every rule, for one event or for all. Returns what does not hold."""
     checks = (
         *quota_checks(),

@@ -21,7 +21,7 @@ T = TypeVar("T", Delegate, Event)
 
 
 @jobs.job("events.expire", every=timedelta(minutes=1))
-def expire() -> None:
+def expire_offers() -> None:
     """Let offers end whose time is up; their places go to the next."""
     now = clock.now()
     with transaction(writing=False):
@@ -30,7 +30,7 @@ def expire() -> None:
 
 
 @jobs.job("events.promote", every=timedelta(minutes=5))
-def promote() -> None:
+def offer_free_places() -> None:
     """Offer free places that were not offered when they became free."""
     now = clock.now()
     with transaction(writing=False):
@@ -39,7 +39,7 @@ def promote() -> None:
 
 
 @jobs.job("events.remind", every=timedelta(minutes=10))
-def remind() -> None:
+def send_reminders() -> None:
     """Remind of offers that end, of registration that closes, and of events that begin soon."""
     now = clock.now()
     with transaction(writing=False):
@@ -64,10 +64,10 @@ def notify_delegates(event: str, rule: str) -> None:
 
 
 @jobs.job("events.audit", every=timedelta(days=1))
-def audit() -> None:
+def check_places() -> None:
     """Recompute every invariant of places, and say so in the log when one does not hold."""
     with transaction(writing=False):
-        findings = checks.audit(now=clock.now())
+        findings = checks.check_places(now=clock.now())
     for finding in findings:
         row = {"subject": finding.subject_type, "row": str(finding.subject_id)}
         log.error("places do not agree: %s", finding.about.text, extra=row)

@@ -10,8 +10,7 @@ from flask import url_for
 from portal.core.hooks import hook_into
 from portal.core.wording import N_, Bilingual, InZone, Sentence
 from portal.events import policy, rules
-from portal.events.queries import desk
-from portal.events.queries import events as queries
+from portal.events.queries import desk, events as queries
 from portal.events.service.events import PICTURE_OWNER
 from portal.models import Actor, Delegate, DelegateState, Organisation, ResultRow
 from portal.web import files, navigation, panels

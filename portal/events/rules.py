@@ -273,6 +273,6 @@ def vat_of(price_ore: int, code: VatCode) -> int:
     return (price_ore * RATES[code] + 50) // 100
 
 
-def gross(price_ore: int, code: VatCode) -> int:
+def gross_price(price_ore: int, code: VatCode) -> int:
     """Return a price with value added tax."""
     return price_ore + vat_of(price_ore, code)

@@ -11,7 +11,7 @@ from portal.extensions import db
 from portal.models import Event, EventState
 from portal.platform import language
 from portal.platform.language import in_language
-from portal.search import Document, Source, declare
+from portal.search import Document, Source, register_source
 from portal.search.texts import in_both_languages, join_texts
 
 TEXTS = ("standfirst", "text")
@@ -20,7 +20,7 @@ CANCELLED = N_("Cancelled: %(title)s")
 
 def init_app() -> None:
     """Register the sources of the search index."""
-    declare(EVENTS)
+    register_source(EVENTS)
 
 
 def documents(ids: Sequence[UUID]) -> Iterator[Document]:

@@ -3,9 +3,7 @@
 from portal.core.wording import N_
 from portal.core.workflow import Move, Workflow
 from portal.events import policy, rules
-from portal.models import ACTIVE_STATES, Actor, Delegate, Event
-from portal.models import DelegateState as D
-from portal.models import EventState as E
+from portal.models import ACTIVE_STATES, Actor, Delegate, DelegateState as D, Event, EventState as E
 
 EVENT: Workflow[Event, Actor] = Workflow(
     Move(name="publish", label=N_("Publish event"), sources=(E.DRAFT,), target=E.PUBLISHED,

@@ -76,7 +76,7 @@ class DeskLineKind:
 PARTS: dict[str, DeskLineKind] = {}
 
 
-def add(*parts: DeskLineKind) -> None:
+def register_kinds(*parts: DeskLineKind) -> None:
     """Add kinds of lines: once, however often an app is made."""
     PARTS.update({part.key: part for part in parts})
 

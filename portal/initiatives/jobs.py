@@ -9,7 +9,7 @@ from portal.platform.database import transaction
 
 
 @jobs.job("initiatives.remind", every=timedelta(hours=1))
-def remind() -> None:
+def send_reminders() -> None:
     """Write about answers that are late, and about contracts that end soon."""
     with transaction():
-        reminders.remind(now=clock.now())
+        reminders.send_reminder(now=clock.now())

@@ -9,8 +9,7 @@ from flask import url_for
 from portal.core.hooks import hook_into
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.initiatives import policy
-from portal.initiatives.queries import initiatives as queries
-from portal.initiatives.queries import requests as request_queries
+from portal.initiatives.queries import initiatives as queries, requests as request_queries
 from portal.initiatives.service.initiatives import CONTRACTS
 from portal.models import Actor, HelpState, Organisation, ResultRow
 from portal.platform import language

@@ -8,14 +8,14 @@ from sqlalchemy import select
 from portal.core.wording import N_
 from portal.extensions import db
 from portal.models import CatalogueItem, Initiative, InitiativeState
-from portal.search import Document, Source, declare
+from portal.search import Document, Source, register_source
 from portal.search.texts import in_both_languages
 
 
 def init_app() -> None:
     """Register the sources of the search index."""
-    declare(INITIATIVES)
-    declare(CATALOGUE)
+    register_source(INITIATIVES)
+    register_source(CATALOGUE)
 
 
 def initiative_documents(ids: Sequence[UUID]) -> Iterator[Document]:

@@ -3,8 +3,7 @@
 from portal.core.wording import N_
 from portal.core.workflow import Move, Workflow
 from portal.initiatives import policy
-from portal.models import Actor, HelpRequest, Initiative, InitiativeState
-from portal.models import HelpState as S
+from portal.models import Actor, HelpRequest, HelpState as S, Initiative, InitiativeState
 
 INITIATIVE: Workflow[Initiative, Actor] = Workflow(
     Move(name="publish", label=N_("Publish"), sources=(InitiativeState.DRAFT,),

@@ -21,8 +21,7 @@ from portal.members.audit_actions import MemberAction
 from portal.members.blueprint import bp
 from portal.models import Actor, Organisation
 from portal.platform import audit
-from portal.web import files, navigation
-from portal.web import panels as pages
+from portal.web import files, navigation, panels as pages
 from portal.web.navigation import Item
 
 

@@ -15,8 +15,8 @@ from portal.models.members.membership import shown_to_all
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import counting_days
 from portal.platform.language import LANGUAGES, in_language, localized_text, translate
-from portal.search import OF_NAMES, Document, Source, declare
-from portal.search.texts import join_texts, plain
+from portal.search import OF_NAMES, Document, Source, register_source
+from portal.search.texts import join_texts, plain_text
 
 PEOPLE = N_("People")
 
@@ -24,7 +24,7 @@ PEOPLE = N_("People")
 def init_app() -> None:
     """Let our rows be found."""
     for source in (ORGANISATIONS, COLLEAGUES, PERSONS):
-        declare(source)
+        register_source(source)
 
 
 def organisation_documents(ids: Sequence[UUID]) -> Iterator[Document]:
@@ -46,7 +46,9 @@ def organisation_documents(ids: Sequence[UUID]) -> Iterator[Document]:
 
 def organisation_text(row: Organisation) -> str:
     """Return what an organisation tells of itself, in its own language."""
-    return join_texts(row.standfirst, plain(row.description), organisation_facts(row, row.language))
+    return join_texts(
+        row.standfirst, plain_text(row.description), organisation_facts(row, row.language)
+    )
 
 
 def organisation_facts(row: Organisation, language: str) -> str:

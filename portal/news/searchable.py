@@ -12,13 +12,13 @@ from portal.models import Actor, Article, ArticleRevision
 from portal.platform.auth.who import request_time
 from portal.platform.language import LANGUAGES
 from portal.platform.moments import moments
-from portal.search import Document, Source, declare
-from portal.search.texts import join_texts, plain
+from portal.search import Document, Source, register_source
+from portal.search.texts import join_texts, plain_text
 
 
 def init_app() -> None:
     """Register the sources of the search index."""
-    declare(NEWS)
+    register_source(NEWS)
 
 
 def documents(ids: Sequence[UUID]) -> Iterator[Document]:
@@ -36,7 +36,7 @@ def documents(ids: Sequence[UUID]) -> Iterator[Document]:
             language=article.language,
             title=version.title,
             text=join_texts(
-                version.standfirst, plain(version.body), tag_labels(article, article.language)
+                version.standfirst, plain_text(version.body), tag_labels(article, article.language)
             ),
             address=f"/news/{article.slug}",
             translated={each: tag_labels(article, each) for each in others},

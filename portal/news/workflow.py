@@ -2,8 +2,7 @@
 
 from portal.core.wording import N_
 from portal.core.workflow import Move, Workflow
-from portal.models import Actor, Article
-from portal.models import ArticleState as S
+from portal.models import Actor, Article, ArticleState as S
 from portal.news import policy, rules
 
 ARTICLE: Workflow[Article, Actor] = Workflow(

@@ -19,8 +19,7 @@ from sqlalchemy import (
     select,
     text,
 )
-from sqlalchemy.dialects import postgresql
-from sqlalchemy.dialects import sqlite as sqlite_dialect
+from sqlalchemy.dialects import postgresql, sqlite as sqlite_dialect
 
 from portal.extensions import db
 from portal.models import Base

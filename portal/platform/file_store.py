@@ -73,7 +73,7 @@ class StoreAccess:
             reason = str(error).partition("\n")[0]
             in_bucket = str(current_app.config["FILES_URL"]).startswith("s3://")
             advice = ADVICE if in_bucket else FOLDER_ADVICE
-            outages.record(advice)
+            outages.record_outage(advice)
             log.error("the file store failed", extra={"reason": reason, "advice": advice})
             raise Unavailable(AWAY) from error
         finally:
@@ -97,7 +97,7 @@ def init_app(app: Flask) -> None:
     app.extensions["file_store"] = StoreAccess(max(1, threads - 1))
 
 
-def access() -> StoreAccess:
+def current_access() -> StoreAccess:
     """Return the way of this process to its store."""
     store_access: StoreAccess = current_app.extensions["file_store"]
     return store_access
@@ -105,19 +105,19 @@ def access() -> StoreAccess:
 
 def read(key: str) -> bytes:
     """Return bytes. Raises FileNotFoundError when they are gone, Unavailable when the store is."""
-    with access().guarded_request():
+    with current_access().guarded_request():
         return bytes(store().get(key).bytes())
 
 
 def write(key: str, content: bytes) -> None:
     """Keep bytes. Raises Unavailable when the store does not take them."""
-    with access().guarded_request():
+    with current_access().guarded_request():
         store(patient=len(content) > LARGE).put(key, content, max_concurrency=1)
 
 
 def delete(key: str) -> None:
     """Delete bytes, if they are there. Raises Unavailable when the store does not answer."""
-    with access().guarded_request():
+    with current_access().guarded_request():
         try:
             store().delete(key)
         except FileNotFoundError:

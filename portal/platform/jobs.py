@@ -308,7 +308,9 @@ def work(worker: str, stop: Event) -> None:
                     record_heartbeat(worker)
                 except outages.UNAVAILABLE as error:
                     if not waits:
-                        log.error("the worker waits for the database", extra=outages.explain(error))
+                        log.error(
+                            "the worker waits for the database", extra=outages.explain_outage(error)
+                        )
                     waits = True
                 else:
                     if waits:

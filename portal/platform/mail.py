@@ -292,7 +292,7 @@ def refusal_of(attempt: Attempt) -> str:
     except Undelivered as error:
         if error.fault:
             with transaction():
-                mail_outages.record(
+                mail_outages.record_outage(
                     error.fault, str(error), is_first_try=attempt.is_first, now=clock.now()
                 )
         raise jobs.Postponed(str(error)) from error

@@ -43,7 +43,7 @@ def alerts_administrators(row: MailOutage, *, now: datetime) -> bool:
     return stops_all(row) or now >= row.since + LONG
 
 
-def record(fault: MailFault, answer: str, *, is_first_try: bool, now: datetime) -> None:
+def record_outage(fault: MailFault, answer: str, *, is_first_try: bool, now: datetime) -> None:
     """Write down that the mail server did not take a letter."""
     new = {"single": 1, "since": now, "tried_at": now, "fault": fault, "answer": "", "letters": 0}
     db.session.execute(insert(MailOutage).values(new).on_conflict_do_nothing())

@@ -50,7 +50,7 @@ def code_of(error: DBAPIError) -> str | int | None:
     return code
 
 
-def record(advice: str) -> None:
+def record_outage(advice: str) -> None:
     """Remember for administrators what helps against something that failed just now."""
     failures()[advice] = monotonic()
 
@@ -61,19 +61,19 @@ def failures() -> dict[str, float]:
     return failed_at
 
 
-def recent() -> Sequence[str]:
+def recent_remedies() -> Sequence[str]:
     """Return what helps against what failed in the last minutes."""
     return [advice for advice, at in failures().items() if monotonic() - at < TOLD_FOR]
 
 
-def explain(error: Exception) -> Mapping[str, str]:
+def explain_outage(error: Exception) -> Mapping[str, str]:
     """Say for the log what happened and, in one line, what whoever runs the portal can do."""
     details = {"reason": type(error).__name__}
     if not is_outage(error):
         return details
     code = code_of(error) if isinstance(error, DBAPIError) else None
     advice = NO_SPACE if code in FULL else NOT_WRITABLE if code in READ_ONLY else GONE
-    record(advice)
+    record_outage(advice)
     return details | {"advice": advice}
 
 

@@ -77,7 +77,7 @@ def send(message: EmailMessage, address: str, patience: Timeouts = PATIENCE) -> 
         try:
             hand_over(connection, message, patience)
         finally:
-            leave(connection, patience)
+            disconnect(connection, patience)
     except (OSError, SMTPException, SignInRefused, Unencrypted) as error:
         answer = answer_of(error)
         if GONE.match(answer) and has_recipient(error):
@@ -162,7 +162,7 @@ def hand_over(connection: "SMTP", message: EmailMessage, patience: Timeouts) -> 
             raise
 
 
-def leave(connection: "SMTP", patience: Timeouts) -> None:
+def disconnect(connection: "SMTP", patience: Timeouts) -> None:
     """Close the line, politely where that works: nothing that happens now counts any more."""
     from smtplib import SMTPException  # noqa: PLC0415 - as above
 

@@ -82,21 +82,21 @@ class Table(Storage):
 LIMITER = FixedWindowRateLimiter(Table())
 
 
-def item(limit: str) -> RateLimitItem:
+def parse_limit(limit: str) -> RateLimitItem:
     """Read a limit such as “10 per 5 minutes”."""
     return parse(limit)
 
 
 def hit(limit: str, *names: str) -> None:
     """Count one try. Raises TooOften, with the seconds to wait, when there were too many."""
-    if not LIMITER.hit(item(limit), *names):
+    if not LIMITER.hit(parse_limit(limit), *names):
         refuse(limit, *names)
 
 
 def take_back(limit: str, *names: str) -> None:
     """Count one try less, since it turned out to be right. Those of others stay counted."""
     counted = update(Throttle).where(
-        Throttle.key == item(limit).key_for(*names),
+        Throttle.key == parse_limit(limit).key_for(*names),
         Throttle.expires_at > clock.now(),
         Throttle.count > 0,
     )
@@ -106,7 +106,9 @@ def take_back(limit: str, *names: str) -> None:
 
 def refuse(limit: str, *names: str) -> None:
     """Say how long to wait. Always raises TooOften."""
-    resets = datetime.fromtimestamp(LIMITER.get_window_stats(item(limit), *names).reset_time, UTC)
+    resets = datetime.fromtimestamp(
+        LIMITER.get_window_stats(parse_limit(limit), *names).reset_time, UTC
+    )
     seconds = max(1, int((resets - clock.now()).total_seconds()) + 1)
     minutes = -(-seconds // 60)
     wait = WAIT_ONE if minutes == 1 else Sentence(WAIT.text, {"minutes": minutes})
@@ -115,12 +117,12 @@ def refuse(limit: str, *names: str) -> None:
 
 def is_full(limit: str, *names: str) -> bool:
     """Tell whether another try would be one too many, without counting one."""
-    return not LIMITER.test(item(limit), *names)
+    return not LIMITER.test(parse_limit(limit), *names)
 
 
 def forget(limit: str, *names: str) -> None:
     """Begin again with nothing counted."""
-    LIMITER.clear(item(limit), *names)
+    LIMITER.clear(parse_limit(limit), *names)
 
 
 def forget_all(prefixes: Iterable[str]) -> None:

@@ -25,8 +25,7 @@ from portal.programmes.panels import (
     tasks,
 )
 from portal.programmes.presentation.figures import write_figure, write_source
-from portal.programmes.views import bp, figures_bp
-from portal.programmes.views import mentors as mentor_pages
+from portal.programmes.views import bp, figures_bp, mentors as mentor_pages
 
 __all__ = ["init_app", "jobs"]
 

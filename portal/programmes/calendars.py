@@ -11,8 +11,7 @@ from portal.models import MentorSession, SessionState
 from portal.platform import calendar
 from portal.platform.calendar import CalendarEntry, uid
 from portal.programmes.mails.cohort_sessions import calendar_entry
-from portal.programmes.queries import cohort_sessions as cohort_queries
-from portal.programmes.queries import mentor_sessions as queries
+from portal.programmes.queries import cohort_sessions as cohort_queries, mentor_sessions as queries
 
 
 def init_app() -> None:

@@ -10,12 +10,15 @@ from portal.extensions import db
 from portal.models import PORTAL, Application, Participation
 from portal.platform import jobs
 from portal.platform.database import transaction
-from portal.programmes.queries import applications as application_queries
-from portal.programmes.queries import figure_requests as figure_queries
-from portal.programmes.queries import milestones as milestone_queries
-from portal.programmes.queries import offers as offer_queries
-from portal.programmes.queries import owed_figures, register_lookups
-from portal.programmes.queries import reviews as review_queries
+from portal.programmes.queries import (
+    applications as application_queries,
+    figure_requests as figure_queries,
+    milestones as milestone_queries,
+    offers as offer_queries,
+    owed_figures,
+    register_lookups,
+    reviews as review_queries,
+)
 from portal.programmes.service import (
     applications,
     assignment,
@@ -36,7 +39,7 @@ def remind_of_drafts() -> None:
     with transaction(writing=False):
         due = application_queries.drafts_to_remind(now=now)
     find = application_queries.any_application
-    jobs.for_each(due, lambda id: applications.remind(find(id), actor=PORTAL, now=now))
+    jobs.for_each(due, lambda id: applications.remind_of_deadline(find(id), actor=PORTAL, now=now))
 
 
 @jobs.job("corrections.remind", every=timedelta(minutes=10))
@@ -46,7 +49,7 @@ def remind_of_corrections() -> None:
     with transaction(writing=False):
         due = application_queries.corrections_to_remind(now=now)
     find = application_queries.any_application
-    jobs.for_each(due, lambda id: corrections.remind(find(id), actor=PORTAL, now=now))
+    jobs.for_each(due, lambda id: corrections.remind_of_correction(find(id), actor=PORTAL, now=now))
 
 
 @jobs.job("applications.lapse", every=timedelta(minutes=1))
@@ -56,7 +59,7 @@ def lapse_drafts() -> None:
     with transaction(writing=False):
         due = application_queries.drafts_to_lapse(now=now)
     find = application_queries.any_application
-    jobs.for_each(due, lambda id: applications.lapse(find(id), actor=PORTAL, now=now))
+    jobs.for_each(due, lambda id: applications.lapse_application(find(id), actor=PORTAL, now=now))
 
 
 @jobs.job("offers.remind", every=timedelta(minutes=10))
@@ -66,7 +69,7 @@ def remind_of_offers() -> None:
     with transaction(writing=False):
         due = offer_queries.offers_to_remind(now=now)
     find = offer_queries.any_offer
-    jobs.for_each(due, lambda id: offers.remind(find(id), actor=PORTAL, now=now))
+    jobs.for_each(due, lambda id: offers.remind_of_offer(find(id), actor=PORTAL, now=now))
 
 
 @jobs.job("offers.lapse", every=timedelta(minutes=1))
@@ -76,7 +79,7 @@ def lapse_offers() -> None:
     with transaction(writing=False):
         due = offer_queries.offers_to_lapse(now=now)
     find = offer_queries.any_offer
-    jobs.for_each(due, lambda id: offers.lapse(find(id), actor=PORTAL, now=now))
+    jobs.for_each(due, lambda id: offers.lapse_offer(find(id), actor=PORTAL, now=now))
 
 
 @jobs.job("reviews.remind", every=timedelta(minutes=30))
@@ -86,7 +89,7 @@ def remind_of_reviews() -> None:
     with transaction(writing=False):
         due = review_queries.reviewers_to_remind(now=now, within=review_queries.REMINDERS[-1][1])
     find = review_queries.any_reviewer
-    jobs.for_each(due, lambda id: assignment.remind(find(id), now=now))
+    jobs.for_each(due, lambda id: assignment.remind_reviewer(find(id), now=now))
 
 
 @jobs.job("milestones.remind", every=timedelta(hours=1))
@@ -96,7 +99,7 @@ def remind_of_milestones() -> None:
     with transaction(writing=False):
         due = milestone_queries.milestones_to_remind(now=now)
     find = milestone_queries.any_milestone
-    jobs.for_each(due, lambda id: milestones.remind(find(id), actor=PORTAL, now=now))
+    jobs.for_each(due, lambda id: milestones.remind_of_milestone(find(id), actor=PORTAL, now=now))
 
 
 @jobs.job("milestones.miss", every=timedelta(hours=1))
@@ -106,7 +109,7 @@ def miss_milestones() -> None:
     with transaction(writing=False):
         due = milestone_queries.milestones_to_miss(now=now)
     find = milestone_queries.any_milestone
-    jobs.for_each(due, lambda id: milestones.miss(find(id), actor=PORTAL, now=now))
+    jobs.for_each(due, lambda id: milestones.miss_milestone(find(id), actor=PORTAL, now=now))
 
 
 @jobs.job(funder_reports.MAKE)
@@ -117,7 +120,7 @@ def make_report(report: str) -> None:
         with transaction():
             funder_reports.make_step(id, number, now=now)
     with transaction():
-        funder_reports.finish(id, now=now)
+        funder_reports.finish_report(id, now=now)
 
 
 @jobs.job("figures.ask", every=timedelta(hours=1))
@@ -128,8 +131,11 @@ def ask_for_figures() -> None:
         companies = figure_queries.participations_to_ask(now=now)
         applicants = figure_queries.applications_to_ask(now=now)
     jobs.for_each_of(
-        (companies, lambda id: figure_requests.ask_participant(find(Participation, id), now=now)),
-        (applicants, lambda id: figure_requests.ask_applicant(find(Application, id), now=now)),
+        (
+            companies,
+            lambda id: figure_requests.ask_participant(find_row(Participation, id), now=now),
+        ),
+        (applicants, lambda id: figure_requests.ask_applicant(find_row(Application, id), now=now)),
     )
 
 
@@ -142,7 +148,7 @@ def remind_of_figures() -> None:
         silent = owed_figures.requests_to_call(now=now)
     find = figure_queries.any_request
     jobs.for_each_of(
-        (due, lambda id: figure_requests.remind(find(id), now=now)),
+        (due, lambda id: figure_requests.remind_company(find(id), now=now)),
         (silent, lambda id: figure_requests.ask_for_call_if_silent(find(id), now=now)),
     )
 
@@ -157,6 +163,6 @@ def look_figures_up() -> None:
     jobs.for_each(silent, lambda id: figure_requests.look_up(find(id), now=now))
 
 
-def find(model: type[T], id: UUID) -> T:
+def find_row(model: type[T], id: UUID) -> T:
     """Return a row without a permission check, for jobs."""
     return require_found(db.session.get(model, id))

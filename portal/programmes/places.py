@@ -19,7 +19,7 @@ FULL = Sentence(N_("Every place in this cohort is held. Nothing was changed."))
 TOO_FEW = Sentence(N_("More places are held than that. Choose a higher number."))
 
 
-def take(cohort_id: UUID) -> None:
+def take_place(cohort_id: UUID) -> None:
     """Hold one place. Raises Refused when there is none, or when the cohort is over."""
     with_room = (Cohort.held < Cohort.capacity, Cohort.state.not_in(OVER))
     one_more = update(Cohort).where(Cohort.id == cohort_id, *with_room).values(held=Cohort.held + 1)
@@ -34,7 +34,7 @@ def give_back(cohort_id: UUID) -> None:
     db.session.execute(one_less.values(held=Cohort.held - 1))
 
 
-def resize(cohort_id: UUID, capacity: int) -> None:
+def resize_places(cohort_id: UUID, capacity: int) -> None:
     """Change how many places there are. Raises Refused below what is held."""
     enough = update(Cohort).where(Cohort.id == cohort_id, Cohort.held <= capacity)
     if db.session.scalar(enough.values(capacity=capacity).returning(Cohort.id)) is None:

@@ -8,7 +8,7 @@ from sqlalchemy import select
 from portal.core.wording import N_
 from portal.extensions import db
 from portal.models import Call, Programme
-from portal.search import Document, Source, declare
+from portal.search import Document, Source, register_source
 from portal.search.texts import in_both_languages
 
 TEXTS = ("summary", "text")
@@ -17,7 +17,7 @@ TEXTS = ("summary", "text")
 def init_app() -> None:
     """Register the search sources."""
     for source in (PROGRAMMES, CALLS):
-        declare(source)
+        register_source(source)
 
 
 def programme_documents(ids: Sequence[UUID]) -> Iterator[Document]:

@@ -6,40 +6,42 @@ from portal.models import (
     Actor,
     Application,
     ApplicationDecision,
+    ApplicationState as S,
     Call,
+    CallState as C,
     Cohort,
+    CohortState as K,
     ConflictOfInterest,
+    ConflictState as I,
+    DecisionState as D,
     FigureRequest,
+    FigureRequestState as Q,
+    FormState as F,
     FormVersion,
     FunderReport,
     MentorSession,
     Milestone,
+    MilestoneState as M,
     Offer,
+    OfferState as O,
     Participation,
+    ParticipationState as P,
+    ReportState as T,
     Review,
     Reviewer,
+    ReviewerState as R,
+    ReviewState as V,
+    SessionState as H,
 )
-from portal.models import ApplicationState as S
-from portal.models import CallState as C
-from portal.models import CohortState as K
-from portal.models import ConflictState as I
-from portal.models import DecisionState as D
-from portal.models import FigureRequestState as Q
-from portal.models import FormState as F
-from portal.models import MilestoneState as M
-from portal.models import OfferState as O
-from portal.models import ParticipationState as P
-from portal.models import ReportState as T
-from portal.models import ReviewerState as R
-from portal.models import ReviewState as V
-from portal.models import SessionState as H
 from portal.programmes import policy
-from portal.programmes.rules import calls as call_rules
-from portal.programmes.rules import cohorts as cohort_rules
-from portal.programmes.rules import decisions as decision_rules
-from portal.programmes.rules import figure_times as figure_rules
-from portal.programmes.rules import mentor_sessions as session_rules
-from portal.programmes.rules import offers as offer_rules
+from portal.programmes.rules import (
+    calls as call_rules,
+    cohorts as cohort_rules,
+    decisions as decision_rules,
+    figure_times as figure_rules,
+    mentor_sessions as session_rules,
+    offers as offer_rules,
+)
 
 CALL: Workflow[Call, Actor] = Workflow(
     Move(name="publish", label=N_("Publish call"), sources=(C.DRAFT,), target=C.PUBLISHED,

@@ -4,8 +4,7 @@ import json
 import math
 import time
 from collections.abc import Callable, Mapping
-from concurrent.futures import ThreadPoolExecutor
-from concurrent.futures import TimeoutError as TookTooLong
+from concurrent.futures import ThreadPoolExecutor, TimeoutError as TookTooLong
 from contextvars import copy_context
 from dataclasses import dataclass
 from email.utils import parsedate_to_datetime

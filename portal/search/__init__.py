@@ -3,9 +3,9 @@
 from flask import Flask
 
 from portal.search import index, jobs, views
-from portal.search.sources import OF_NAMES, Document, Source, declare
+from portal.search.sources import OF_NAMES, Document, Source, register_source
 
-__all__ = ["OF_NAMES", "Document", "Source", "declare", "init_app", "jobs"]
+__all__ = ["OF_NAMES", "Document", "Source", "init_app", "jobs", "register_source"]
 
 
 def init_app(app: Flask) -> None:

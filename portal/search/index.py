@@ -17,7 +17,7 @@ from portal.extensions import db
 from portal.models import SearchDocument
 from portal.platform.database import transaction
 from portal.search.sources import OF_STAFF, SOURCES, Document, Source, in_order
-from portal.search.stems import LONGEST, fold, stems, tidy, words
+from portal.search.stems import LONGEST, fold, normalise_text, stems, words
 
 #: How many rows are made into documents at once.
 BATCH = 200
@@ -120,7 +120,7 @@ def index_rows(session: Session, source: Source, ids: Sequence[UUID]) -> None:
 
 def values(document: Document, *, kind: str) -> dict[str, str]:
     """Return the columns of a document: what is shown of it, and the terms that lead to it."""
-    title, text = tidy(document.title), tidy(document.text)
+    title, text = normalise_text(document.title), normalise_text(document.text)
     return {
         "title": title,
         "text": text,
@@ -143,7 +143,9 @@ def terms(kind: str, document: Document, *, title: str, text: str) -> Iterator[s
     for stem in in_title if document.prominent else ():
         yield f"{language}:title:{stem}"
     for other, translation in document.translated.items():
-        yield from (f"{other}:{stem}" for stem in stems(tidy(f"{title} {translation}"), other))
+        yield from (
+            f"{other}:{stem}" for stem in stems(normalise_text(f"{title} {translation}"), other)
+        )
     for written in document.for_staff:
         yield from (f"{OF_STAFF}:{word[:LONGEST]}" for word in search_words(written))
     if SOURCES[kind].named:

@@ -27,7 +27,7 @@ from portal.models import Actor, AnySelect, ResultRow, SearchDocument
 from portal.models.search import POSTGRESQL_TERMS
 from portal.search.highlight import excerpt
 from portal.search.sources import OF_STAFF, SOURCES, Source, in_order
-from portal.search.stems import COMMON, stems, tidy, words
+from portal.search.stems import COMMON, normalise_text, stems, words
 
 #: More letters and words than these are not looked at.
 LONGEST_QUESTION, MOST_WORDS = 200, 6
@@ -81,7 +81,7 @@ class Group:
 
 def read_question(typed: str) -> Question:
     """Read a question. Nothing that can be typed is an error; what has no words finds nothing."""
-    text = tidy(legible(typed))[:LONGEST_QUESTION].strip()
+    text = normalise_text(legible(typed))[:LONGEST_QUESTION].strip()
     languages = dict.fromkeys(language for s in in_order() for language in s.languages)
     by_language = {each: stems(text, each)[:MOST_WORDS] for each in languages}
     return Question(text, by_language | {OF_STAFF: search_words(text)[:MOST_WORDS]})
@@ -131,7 +131,8 @@ def best_documents(source: Source, stems: Stems, visible: AnySelect, *, most: in
     """Select the best documents of one kind that match, if their page opens to the visitor."""
     few = most * len(source.languages)
     parts = [
-        newest(source, stems, visible, in_title=in_title, most=few) for in_title in (True, False)
+        newest_matches(source, stems, visible, in_title=in_title, most=few)
+        for in_title in (True, False)
     ]
     best = union_all(*parts).subquery("best")
     return select(
@@ -141,7 +142,7 @@ def best_documents(source: Source, stems: Stems, visible: AnySelect, *, most: in
         ).join(best, best.c.number == SearchDocument.number)  # fmt: skip
 
 
-def newest(
+def newest_matches(
     source: Source, stems: Stems, visible: AnySelect, *, in_title: bool, most: int
 ) -> Select[int, int]:
     """Select the newest documents of one kind that match, if their page opens to the visitor.

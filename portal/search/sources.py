@@ -70,7 +70,7 @@ class Source:
 SOURCES: dict[str, Source] = {}
 
 
-def declare(source: Source) -> None:
+def register_source(source: Source) -> None:
     """Let a kind of thing be found."""
     SOURCES[source.kind] = source
 

@@ -35,7 +35,7 @@ COMMON = {
 _one_at_a_time = Lock()
 
 
-def tidy(text: str) -> str:
+def normalise_text(text: str) -> str:
     """Return a text whose letters are one character each, with their marks."""
     return unicodedata.normalize("NFC", text)
 

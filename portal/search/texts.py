@@ -8,7 +8,7 @@ from portal.search.sources import Document
 from portal.web.markdown import render
 
 
-def plain(text: str) -> str:
+def plain_text(text: str) -> str:
     """Return what a text with marks says, without them."""
     return str(render(text).striptags())
 
@@ -34,7 +34,7 @@ def in_both_languages(
     is the word that says so after the title of what is no more.
     """
     for language in LANGUAGES[:2]:
-        paragraphs = [plain(getattr(row, f"{text}_{language}")) for text in texts]
+        paragraphs = [plain_text(getattr(row, f"{text}_{language}")) for text in texts]
         if named := title_in(language, row, title, paragraphs=paragraphs):
             with in_language(language):
                 mark = f" ({translate(ended)})" if ended else ""

@@ -115,7 +115,7 @@ def failures(*, actor: Actor, now: datetime) -> Iterable[DeskItem]:
     """Tell administrators what to do about parts outside the portal that failed just now."""
     if not policy.administrator(actor):
         return
-    for advice in outages.recent():
+    for advice in outages.recent_remedies():
         yield DeskItem(
             title=Sentence(N_("Something that the portal needs failed in the last minutes")),
             why=Sentence(advice),

@@ -12,7 +12,7 @@ from portal.extensions import db
 from portal.models import Job
 from portal.platform import jobs
 from portal.platform.database import begin, transaction
-from portal.platform.outages import UNAVAILABLE, explain
+from portal.platform.outages import UNAVAILABLE, explain_outage
 
 FINE = "ok"
 PROBE = "site.readiness"
@@ -49,7 +49,7 @@ def can_write() -> bool:
             db.session.delete(job)
     except UNAVAILABLE as error:
         db.session.rollback()
-        log.error("the database takes nothing", extra=explain(error))
+        log.error("the database takes nothing", extra=explain_outage(error))
         return False
     return True
 

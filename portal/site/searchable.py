@@ -8,14 +8,14 @@ from sqlalchemy import select
 from portal.core.wording import N_
 from portal.extensions import db
 from portal.models import Page, PageRevision
-from portal.search import Document, Source, declare
+from portal.search import Document, Source, register_source
 from portal.search.texts import in_both_languages
 from portal.site.queries import HOME
 
 
 def init_app() -> None:
     """Let our rows be found."""
-    declare(PAGES)
+    register_source(PAGES)
 
 
 def documents(ids: Sequence[UUID]) -> Iterator[Document]:

@@ -231,7 +231,7 @@ def add_revision(
     return revision
 
 
-def retry(job: Job, *, actor: Actor, now: datetime) -> None:
+def retry_job(job: Job, *, actor: Actor, now: datetime) -> None:
     """Have failed work tried again from the beginning."""
     jobs.retry(job, now=now)
     about = AuditContext(details={"job": job.name}, internal=True)

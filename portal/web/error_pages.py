@@ -108,18 +108,20 @@ def init_app(app: Flask) -> None:
     """Give every refusal a page with a sentence on it."""
     app.before_request(refuse_what_no_address_holds)
     app.register_error_handler(Missing, explain_missing)
-    app.register_error_handler(NotAllowed, lambda error: explain(error.reason, 403))
+    app.register_error_handler(NotAllowed, lambda error: explain_refusal(error.reason, 403))
     app.register_error_handler(SecondFactorRequired, lead_to_factors)
     app.register_error_handler(OnlyEvidence, lead_to_evidence)
     app.register_error_handler(TooOften, explain_throttle)
-    app.register_error_handler(Mistake, lambda error: explain(error.reason, 422))
-    app.register_error_handler(Clash, lambda error: explain(error.reason, 409))
-    app.register_error_handler(NotSetUp, lambda error: explain(error.reason, 503))
-    app.register_error_handler(Unavailable, lambda error: explain(error.reason, 503))
-    app.register_error_handler(Refused, lambda error: explain(error.reason, 409))
-    app.register_error_handler(StaleDataError, lambda error: explain(QUICKER, 409))
-    app.register_error_handler(IntegrityError, lambda error: report(error, CLASH, 409))
-    app.register_error_handler(DataError, lambda error: report(error, UNFIT, 422))
+    app.register_error_handler(Mistake, lambda error: explain_refusal(error.reason, 422))
+    app.register_error_handler(Clash, lambda error: explain_refusal(error.reason, 409))
+    app.register_error_handler(NotSetUp, lambda error: explain_refusal(error.reason, 503))
+    app.register_error_handler(Unavailable, lambda error: explain_refusal(error.reason, 503))
+    app.register_error_handler(Refused, lambda error: explain_refusal(error.reason, 409))
+    app.register_error_handler(StaleDataError, lambda error: explain_refusal(QUICKER, 409))
+    app.register_error_handler(
+        IntegrityError, lambda error: report_database_error(error, CLASH, 409)
+    )
+    app.register_error_handler(DataError, lambda error: report_database_error(error, UNFIT, 422))
     for unavailable in outages.UNAVAILABLE:
         app.register_error_handler(unavailable, explain_outage)
     app.register_error_handler(CSRFError, explain_token)
@@ -138,7 +140,7 @@ def refuse_what_no_address_holds() -> None:
         abort(414)
 
 
-def explain(reason: Sentence, status: int) -> ResponseReturnValue:
+def explain_refusal(reason: Sentence, status: int) -> ResponseReturnValue:
     """Show the reason for a refusal on a page of its own, with what its reader wrote."""
     if wants_json():
         return {"error": translate_sentence(reason)}, status
@@ -183,29 +185,29 @@ def wants_json() -> bool:
 
 def explain_missing(_error: Missing) -> ResponseReturnValue:
     """Say that there is nothing here. Who sent a form typed no address that they could check."""
-    return explain(NOTHING if request.method in SAFE else GONE, 404)
+    return explain_refusal(NOTHING if request.method in SAFE else GONE, 404)
 
 
 def explain_throttle(error: TooOften) -> Response:
     """Say how long to wait, to people and to programs."""
-    response = make_response(explain(error.reason, 429))
+    response = make_response(explain_refusal(error.reason, 429))
     response.headers["Retry-After"] = str(error.seconds)
     return response
 
 
-def report(error: Exception, reason: Sentence, status: int) -> ResponseReturnValue:
+def report_database_error(error: Exception, reason: Sentence, status: int) -> ResponseReturnValue:
     """Explain what the database refused, and leave its own words in the log for us."""
     log.warning("the database refused", extra={"reason": type(error).__name__})
-    return explain(reason, status)
+    return explain_refusal(reason, status)
 
 
 def explain_outage(error: Exception) -> ResponseReturnValue:
     """Say what became of a request that the database could not serve, and to the log why."""
-    log.warning("the database is not available", extra=outages.explain(error))
+    log.warning("the database is not available", extra=outages.explain_outage(error))
     if outages.is_unsure(error) and request.method not in SAFE:
-        return explain(UNSURE, 503)
+        return explain_refusal(UNSURE, 503)
     busy = BUSY if request.method in SAFE else BUSY_SAVING
-    return explain(AWAY if outages.is_outage(error) else busy, 503)
+    return explain_refusal(AWAY if outages.is_outage(error) else busy, 503)
 
 
 def explain_status(error: HTTPException) -> ResponseReturnValue:
@@ -215,7 +217,7 @@ def explain_status(error: HTTPException) -> ResponseReturnValue:
         return error.get_response()
     if status == 401 and not wants_json():
         return lead_to_sign_in() if request.method in SAFE else refuse_stranger()
-    response = make_response(explain(BY_STATUS.get(status, OTHERWISE), status))
+    response = make_response(explain_refusal(BY_STATUS.get(status, OTHERWISE), status))
     if isinstance(error, MethodNotAllowed):
         response.allow.update(error.valid_methods or ())
     return response
@@ -224,7 +226,7 @@ def explain_status(error: HTTPException) -> ResponseReturnValue:
 def refuse_stranger() -> ResponseReturnValue:
     """Have somebody sign in who sent a form; what they wrote waits for them."""
     is_saved = unsent_forms.save_form(now=request_time())
-    return explain(KEPT if is_saved else BY_STATUS[401], 401)
+    return explain_refusal(KEPT if is_saved else BY_STATUS[401], 401)
 
 
 def explain_token(_error: CSRFError) -> ResponseReturnValue:
@@ -233,13 +235,13 @@ def explain_token(_error: CSRFError) -> ResponseReturnValue:
     Whoever wrote something there sees it again: at once, or once they have signed in.
     """
     if wants_json():
-        return explain(BY_STATUS[400], 400)
+        return explain_refusal(BY_STATUS[400], 400)
     unsent_forms.form_token()  # says who is in this browser now
     if unsent_forms.own_form():
-        return explain(OLD_PAGE, 400)
+        return explain_refusal(OLD_PAGE, 400)
     if not unsent_forms.save_form(now=request_time()):
-        return explain(BY_STATUS[400], 400)
-    return explain(KEPT_FOR_ANOTHER, 400) if find_actor() else explain(KEPT, 401)
+        return explain_refusal(BY_STATUS[400], 400)
+    return explain_refusal(KEPT_FOR_ANOTHER, 400) if find_actor() else explain_refusal(KEPT, 401)
 
 
 def lead_to_sign_in() -> Response:
@@ -262,17 +264,17 @@ def lead_to_factors(error: SecondFactorRequired) -> ResponseReturnValue:
     """Send somebody who needs a second factor to where it is set up; a deed is refused."""
     if request.method in SAFE and not wants_json():
         return redirect(url_for("members.security"))
-    return explain(error.reason, 403)
+    return explain_refusal(error.reason, 403)
 
 
 def lead_to_evidence(error: OnlyEvidence) -> ResponseReturnValue:
     """Send an expert from the desk, where everybody begins, to the evidence; refuse all else."""
     if request.endpoint == "site.desk":
         return redirect(url_for(FOR_EXPERTS[0]))
-    return explain(error.reason, 403)
+    return explain_refusal(error.reason, 403)
 
 
 def explain_failure(error: Exception) -> ResponseReturnValue:
     """Say that it was our fault, without the words of the failure, and keep them in the log."""
     log.error("a page failed", exc_info=error)
-    return explain(BROKEN, 500)
+    return explain_refusal(BROKEN, 500)

@@ -27,7 +27,7 @@ class WholeRequests:
         if not length.isdecimal() or not 0 < int(length) <= self.most:
             return self.answer(environ, start_response)
         with SpooledTemporaryFile(max_size=SMALL) as body:
-            receive(environ["wsgi.input"], body, int(length))
+            receive_body(environ["wsgi.input"], body, int(length))
             return self.answer(environ | {"wsgi.input": body}, start_response)
 
     def answer(self, environ: WSGIEnvironment, start_response: StartResponse) -> Iterable[bytes]:
@@ -36,7 +36,7 @@ class WholeRequests:
             return self.app(environ, start_response)
 
 
-def receive(source: IO[bytes], body: IO[bytes], length: int) -> None:
+def receive_body(source: IO[bytes], body: IO[bytes], length: int) -> None:
     """Read as much as was announced, or what came before the line broke."""
     while length > 0 and (part := source.read(min(length, SMALL))):
         body.write(part)

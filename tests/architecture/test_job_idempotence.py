@@ -95,7 +95,7 @@ def sample(sample: SamplePortal) -> Iterator[SamplePortal]:
 
 def test_nobody_in_the_sample_came_to_a_place_by_a_way_that_there_is_not(sample):
     with transaction(writing=False):
-        assert checks.audit(now=clock.now()) == []
+        assert checks.check_places(now=clock.now()) == []
 
 
 def come_round() -> None:

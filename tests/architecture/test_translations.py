@@ -3,7 +3,7 @@
 import ast
 from pathlib import Path
 
-from portal.cli.catalogues import complain
+from portal.cli.catalogues import report_faults
 from portal.core.vocabulary import Word
 from tests.architecture.pseudo_locale import texts
 
@@ -20,7 +20,7 @@ def all_words(kind=Word):
 
 
 def test_the_norwegian_catalogue_is_complete_and_holds_nothing_else():
-    assert sorted(complain()) == []
+    assert sorted(report_faults()) == []
 
 
 def test_every_word_that_is_shown_is_marked():

@@ -38,8 +38,7 @@ from tests.bench import (
 )
 from tests.bench.measurement import Cost, measure
 from tests.bench.pages import pages
-from tests.bench.seeding import people as seeded_people
-from tests.bench.seeding import seed
+from tests.bench.seeding import people as seeded_people, seed
 from tests.bench.servers import MEGABYTES, floor, portal
 from tests.support import postgres
 from tests.support.databases import Database, temporary_database

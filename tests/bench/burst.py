@@ -181,7 +181,7 @@ def final_state(app: Flask) -> dict[str, Any]:
     counts = select(Delegate.state, func.count()).join(Event).where(Event.slug == "burst")
     with app.app_context(), transaction(writing=False):
         rows = db.session.execute(counts.group_by(Delegate.state)).all()
-        findings = [finding.about.text for finding in checks.audit(now=clock.now())]
+        findings = [finding.about.text for finding in checks.check_places(now=clock.now())]
     return {"states": Counter({state.value: many for state, many in rows}), "findings": findings}
 
 

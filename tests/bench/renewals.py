@@ -75,7 +75,9 @@ def run(app: Flask, count: int) -> tuple[float, str]:
             actor = actor_of(db.session.get_one(Person, staff_id), now=clock.now())
         year = clock.now().year
         started = perf_counter()
-        renewals.renew(date(year, 12, 1), date(year, 12, 31), None, dry_run=False, actor=actor)
+        renewals.run_renewals(
+            date(year, 12, 1), date(year, 12, 31), None, dry_run=False, actor=actor
+        )
         seconds = perf_counter() - started
         with transaction(writing=False):
             periods = db.session.scalar(select(func.count(MembershipPeriod.id)))

@@ -131,7 +131,7 @@ def asked_often(app, browser, make, firm):
     """Sign in an administrator of the company who asked as often as one may, but for once."""
     make.staff("membership")
     person = make.colleague(firm, "administrator")
-    key = throttle.item("20 per 1 hour").key_for("asking", str(person.id))
+    key = throttle.parse_limit("20 per 1 hour").key_for("asking", str(person.id))
     browser.sign_in(person)
     with app.app_context():
         throttle.Table().incr(key, 3600, amount=19)

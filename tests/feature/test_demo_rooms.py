@@ -70,7 +70,7 @@ def delegates(slug: str, state: DelegateState) -> list[str]:
 
 
 def test_the_accounts_of_all_events_are_true(demo_app: Flask) -> None:
-    assert checks.audit(now=NOW) == []
+    assert checks.check_places(now=NOW) == []
 
 
 def test_the_new_sign_ins_have_their_roles(demo_app: Flask) -> None:
@@ -232,7 +232,7 @@ def test_moved_to_another_day_fairs_stay_in_their_month_and_accounts_true(
 
 def moved(now: datetime) -> None:
     refresh(now=now)
-    assert checks.audit(now=now) == []
+    assert checks.check_places(now=now) == []
     ibc, voices = event("ibc-in-amsterdam"), event("an-evening-about-voices")
     assert ibc.starts_at.month == 9
     assert rules.phase(ibc, now=now) is EventPhase.OPEN

@@ -72,13 +72,13 @@ def apply(app, email):
         actor, now = actor_of(person, now=clock.now()), clock.now()
         call = db.session.scalar(select(Call))
         company = db.session.get(Organisation, actor.acting.organisation_id)
-        draft = applications.begin(call, company, actor=actor, now=now)
+        draft = applications.begin_application(call, company, actor=actor, now=now)
         given = [
             AnswerInput(key=question.key, value=WRITTEN[question.kind.value], version=0)
             for question in db.session.scalars(select(Question))
         ]
-        answers.answer(draft, given, actor=actor, now=now)
-        applications.submit(draft, actor=actor, now=now)
+        answers.save_answers(draft, given, actor=actor, now=now)
+        applications.submit_application(draft, actor=actor, now=now)
 
 
 def decide(petra, visitors):

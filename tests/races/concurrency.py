@@ -9,7 +9,7 @@ from time import sleep
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import inspect, select
 from sqlalchemy.orm.attributes import set_committed_value
 
 from portal.core import clock
@@ -17,6 +17,7 @@ from portal.core.errors import Refused
 from portal.events.service import capacity
 from portal.extensions import db
 from portal.models import Actor, Event, Person, Quota
+from portal.models.base import Row
 from portal.platform.auth.who import actor_of
 from portal.platform.database import begin, transaction
 from tests.support.databases import create_race_app
@@ -121,3 +122,21 @@ class Race:
         function, *args = action
         arguments = (url, str(self.folder), function, tuple(args), patch, barrier, results)
         return PROCESSES.Process(target=run_action, args=arguments)
+
+
+def deed(person, function, *given, **more):
+    """Return a call of a service in a transaction of its own, which loads its rows anew."""
+
+    def load(each):
+        return (
+            db.session.get_one(type(each), inspect(each).identity)
+            if isinstance(each, Row)
+            else each
+        )
+
+    @transaction()
+    def run() -> None:
+        actor = load_actor(load(person).id)
+        function(*map(load, given), **more, actor=actor, now=clock.now())
+
+    return run

@@ -37,3 +37,15 @@ def at_once(app, session):
         return answers[0]
 
     return send
+
+
+@pytest.fixture
+def overlap(app, session):
+    """Do a deed, and another when the first has taken a step."""
+
+    def run(first, second, *, after) -> None:
+        session.commit()
+        with app.app_context(), meanwhile(app, second, after=after):
+            first()
+
+    return run

@@ -42,7 +42,7 @@ def test_nobody_signs_a_version_that_came_while_they_signed(app, session, make, 
     session.commit()
 
     def sign():
-        founder(support.sign, Participation, place_id, name="Kari Nes", seen=seen)
+        founder(support.sign_agreement, Participation, place_id, name="Kari Nes", seen=seen)
 
     with (
         pytest.raises(Refused, match="was changed"),

@@ -25,8 +25,7 @@ from portal.models import (
     Participation,
 )
 from portal.platform.database import begin, transaction
-from portal.programmes.service import offers as offer_service
-from portal.programmes.service import support
+from portal.programmes.service import offers as offer_service, support
 from tests.factories.base import days
 from tests.races.concurrency import Race, load_actor
 from tests.support.overlaps import meanwhile
@@ -53,7 +52,7 @@ def offer(organisation_id: UUID, scheme_id: UUID, about_id: UUID) -> None:
 
 def sign(model: type[Offer | Participation], id: UUID, person_id: UUID) -> str:
     """Sign for a place that was offered, or that a company came to without an application."""
-    signs = offer_service.sign if model is Offer else support.sign
+    signs = offer_service.try_signing if model is Offer else support.sign_agreement
     with transaction():
         place = db.session.get_one(model, id)
         signed = signs(place, name="Kari Nes", actor=load_actor(person_id), now=clock.now())
@@ -206,7 +205,7 @@ def test_one_signs_while_the_next_is_offered_a_place(app, session, make):
     def promote() -> None:
         with transaction():
             application = db.session.get_one(Application, next_id)
-            offer_service.promote(application, actor=load_actor(staff_id), now=now)
+            offer_service.promote_applicant(application, actor=load_actor(staff_id), now=now)
 
     with app.app_context(), meanwhile(app, promote, after=(support, "lock_room")):
         assert sign(Offer, offer_id, signer_id) == "signed"
@@ -230,6 +229,6 @@ def test_a_correction_that_comes_while_people_are_reminded_gets_its_own_reminder
     with app.app_context():
         listed = (queries, "notices_to_remind")
         with meanwhile(app, register_and_take_back, after=listed), transaction():
-            ledger.remind(now=now)
+            ledger.remind_of_register(now=now)
         with transaction():
             assert len(queries.notices_to_remind(days(60).date())) == 1

@@ -11,8 +11,7 @@ from sqlalchemy import func, select
 from portal.core import clock
 from portal.extensions import db
 from portal.members.memberships.queries import benefits as benefits_queries
-from portal.members.memberships.service import benefits as benefits_service
-from portal.members.memberships.service import memberships
+from portal.members.memberships.service import benefits as benefits_service, memberships
 from portal.models import Benefit, BenefitUse, Membership, MembershipTier, Organisation
 from portal.platform.database import begin, transaction
 from tests.races.concurrency import Race, load_actor

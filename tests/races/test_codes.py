@@ -14,8 +14,7 @@ from sqlalchemy import func, select, update
 from portal.core import clock
 from portal.extensions import db
 from portal.members.accounts.queries import sign_in_links as sign_in_links_queries
-from portal.members.accounts.service import factor_proofs
-from portal.members.accounts.service import sign_in_links as sign_in_links_service
+from portal.members.accounts.service import factor_proofs, sign_in_links as sign_in_links_service
 from portal.members.accounts.service.factor_proofs import FactorProof
 from portal.members.accounts.service.sessions import Visitor
 from portal.models import (
@@ -44,7 +43,9 @@ def show(half_id: UUID, kind: str, code_id: UUID) -> str:
     with transaction():
         half = db.session.get_one(LoginSession, half_id)
         given = {"kind": FactorKind(kind), "person_id": half.person_id, "id": code_id}
-        factor_proofs.finish(half, FactorProof(**given, number=NEXT), VISITOR, now=clock.now())
+        factor_proofs.finish_sign_in(
+            half, FactorProof(**given, number=NEXT), VISITOR, now=clock.now()
+        )
     return "in"
 
 

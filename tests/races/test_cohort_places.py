@@ -33,7 +33,7 @@ pytestmark = pytest.mark.both_databases
 
 APPLICANTS, FREE = 6, 2
 
-take, promote = places.take, offers.promote
+take, promote = places.take_place, offers.promote_applicant
 
 
 def with_care(_everybody: Barrier) -> None:
@@ -43,7 +43,7 @@ def with_care(_everybody: Barrier) -> None:
         sleep(0.05)
         take(cohort_id)
 
-    places.take = pause_first
+    places.take_place = pause_first
 
 
 def without_lock(everybody: Barrier) -> None:
@@ -58,10 +58,10 @@ def without_lock(everybody: Barrier) -> None:
         everybody.wait(60)
         begin(writing=True)
         mine = update(Cohort).where(Cohort.id == cohort_id).values(held=held + 1)
-        places.take = lambda _cohort_id: db.session.execute(mine)
+        places.take_place = lambda _cohort_id: db.session.execute(mine)
         return promote(application_with_call(id, actor=actor), reason=reason, actor=actor, now=now)
 
-    offers.promote = careless
+    offers.promote_applicant = careless
 
 
 def as_they_come(_everybody: Barrier) -> None:

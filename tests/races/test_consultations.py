@@ -29,7 +29,7 @@ def answer(voice: UUID, question: UUID, who: UUID) -> str:
     with transaction():
         response = db.session.get_one(ConsultationResponse, voice)
         given = ResponseData(answers={question: f"By {who}"})
-        responses.answer(response, given, version=1, actor=load_actor(who), now=clock.now())
+        responses.save_response(response, given, version=1, actor=load_actor(who), now=clock.now())
     return "done"
 
 

@@ -23,16 +23,16 @@ MANY = 4
 
 def begin(who: Person, _application: Application | None) -> None:
     call, organisation = db.session.scalar(select(Call)), db.session.scalar(select(Organisation))
-    applications.begin(call, organisation, actor=actor(who), now=clock.now())
+    applications.begin_application(call, organisation, actor=actor(who), now=clock.now())
 
 
 def save(who: Person, application: Application | None) -> None:
     given = [AnswerInput(key="short", value=f"By {who.name}", version=0)]
-    answers.answer(application, given, actor=actor(who), now=clock.now())
+    answers.save_answers(application, given, actor=actor(who), now=clock.now())
 
 
 def send(who: Person, application: Application | None) -> None:
-    applications.submit(application, actor=actor(who), now=clock.now())
+    applications.submit_application(application, actor=actor(who), now=clock.now())
 
 
 def actor(who: Person):

@@ -72,12 +72,12 @@ def erase(app, session, administrators, staff):
     with app.app_context(), transaction():
         asks, now = load_actor(administrators[0]), clock.now()
         row = service.request_privacy(PrivacyKind.ERASE, "", actor=asks, now=now)
-        service.check(row, "Called.", actor=load_actor(staff[0]), now=now)
+        service.check_identity(row, "Called.", actor=load_actor(staff[0]), now=now)
 
     @transaction()
     def finish():
         row = db.session.scalar(select(PrivacyRequest))
-        erasure.erase(row, "", actor=load_actor(staff[1]), now=clock.now())
+        erasure.erase_person(row, "", actor=load_actor(staff[1]), now=clock.now())
 
     return finish
 
@@ -98,7 +98,7 @@ def erase_while(app, session, erase):
 def give_role(person, organisation, *, by):
     subjects = db.session.get_one(Person, person), db.session.get_one(Organisation, organisation)
     role = AffiliationRole.MEMBER
-    affiliations.affiliate(*subjects, role=role, actor=load_actor(by), now=clock.now())
+    affiliations.affiliate_person(*subjects, role=role, actor=load_actor(by), now=clock.now())
 
 
 @pytest.mark.parametrize("is_theirs", [True, False])
@@ -110,7 +110,9 @@ def test_they_get_no_role_in_an_organisation(
         erase_while(partial(give_role, administrators[0], where, by=staff[0]))
 
 
-@pytest.mark.parametrize("step", [(erasure, "reason_against_erasure"), (affiliations, "lock")])
+@pytest.mark.parametrize(
+    "step", [(erasure, "reason_against_erasure"), (affiliations, "lock_organisation")]
+)
 def test_of_an_erasure_and_a_role_in_the_staff_the_second_is_refused(
     app, session, make, erase, administrators, staff, step
 ):
@@ -221,7 +223,7 @@ def test_a_letter_that_comes_back_meanwhile_is_no_error(
 
 def appoint(email, **by):
     body = db.session.scalar(select(Body))
-    seats.appoint(body, InvitedPerson(email=email), seats.SeatTerms(), **by)
+    seats.appoint_holder(body, InvitedPerson(email=email), seats.SeatTerms(), **by)
 
 
 def add_to_initiative(email, **by):
@@ -250,13 +252,15 @@ def test_a_place_that_is_booked_meanwhile_does_not_name_their_account(
 
     def register():
         event = db.session.scalar(select(Event))
-        registrations.register(event, booking, actor=load_actor(team), now=clock.now())
+        registrations.register_delegates(event, booking, actor=load_actor(team), now=clock.now())
 
     erase_while(register)
     assert session.scalars(select(Delegate.person_id)).all() == [None]
 
 
-@pytest.mark.parametrize("step", [(erasure, "reason_against_erasure"), (affiliations, "lock")])
+@pytest.mark.parametrize(
+    "step", [(erasure, "reason_against_erasure"), (affiliations, "lock_organisation")]
+)
 def test_nor_does_a_place_that_is_passed_to_them(
     app, session, make, erase, administrators, firm, step
 ):
@@ -268,7 +272,9 @@ def test_nor_does_a_place_that_is_passed_to_them(
     @transaction()
     def substitute():
         delegate = db.session.scalar(select(Delegate))
-        delegates.substitute(delegate, new, actor=load_actor(administrators[1]), now=clock.now())
+        delegates.substitute_delegate(
+            delegate, new, actor=load_actor(administrators[1]), now=clock.now()
+        )
 
     with app.app_context(), meanwhile(app, substitute, after=step):
         erase()

@@ -12,12 +12,13 @@ from portal.core import clock
 from portal.events.service import (
     capacity,
     delegates,
+    events as service,
     guests,
     registrations,
+    ticket_changes,
     tickets,
     waiting_list,
 )
-from portal.events.service import events as service
 from portal.events.service.delegates import Substitute
 from portal.events.service.registrations import Attendee, Booking
 from portal.extensions import db
@@ -61,7 +62,7 @@ def register(ticket_id: UUID, who: UUID, token: str, tries: int = 1) -> str:
                 client_token=f"{token}-{number}",
                 people=(Attendee(name=name, email=email, ticket_id=ticket_id),),
             )
-            registrations.register(event, wanted, actor=actor, now=clock.now())
+            registrations.register_delegates(event, wanted, actor=actor, now=clock.now())
     return "done"
 
 
@@ -69,7 +70,7 @@ def confirm(id: UUID) -> str:
     """Press the button behind the link in somebody's letter."""
     with transaction():
         if asked := db.session.get(UnconfirmedRegistration, id):
-            guests.confirm(asked, now=clock.now())
+            guests.confirm_guest(asked, now=clock.now())
     return "confirmed"
 
 
@@ -78,7 +79,11 @@ def move(deed: str, id: UUID, who: UUID, given: tuple = (), more: dict | None = 
     more = {"now": clock.now()} | (more or {})
     with transaction():
         row = db.session.get(Delegate, id) or db.session.get(Quota, id)
-        room = {"offer_place": waiting_list, "resize_quota": tickets}.get(deed, delegates)
+        room = {
+            "offer_place": waiting_list,
+            "resize_quota": tickets,
+            "change_ticket": ticket_changes,
+        }.get(deed, delegates)
         getattr(room, deed)(row, *given, actor=load_actor(who), **more)
     return f"{deed} done"
 
@@ -193,16 +198,16 @@ def test_the_last_place_by_every_way_there_is_at_once(
     quota = ticket.quotas[0]
     outcomes = race([
         (register, ticket.id, boss.id, "new"),
-        (move, "approve", asks.id, staff.id),
+        (move, "approve_delegate", asks.id, staff.id),
         (move, "offer_place", waits.id, staff.id),
         (move, "change_ticket", changes.id, staff.id, (ticket.id,)),
-        (move, "substitute", ola.id, staff.id,
+        (move, "substitute_delegate", ola.id, staff.id,
          (Substitute(name="Liv Dal", email="liv@example.org"),)),
         (move, "resize_quota", quota.id, staff.id, (1,)),
         (move, "resize_quota", quota.id, staff.id, (2,)),
     ])  # fmt: skip
     assert [told for told in outcomes if told.startswith("failed")] == []
-    assert "substitute done" in outcomes
+    assert "substitute_delegate done" in outcomes
     session.refresh(quota)
     assert quota.held <= quota.size <= 2
     assert actions.findings() == []
@@ -217,7 +222,7 @@ def test_one_free_place_goes_to_one_of_those_who_register_are_approved_or_change
     changing = [make.delegate(other) for _number in range(2)]
     outcomes = race(
         bookings(make, ticket, tries=1)[:4]
-        + [(move, "approve", each.id, staff.id) for each in asking]
+        + [(move, "approve_delegate", each.id, staff.id) for each in asking]
         + [(move, "change_ticket", each.id, staff.id, (ticket.id,)) for each in changing]
     )
     assert [told for told in outcomes if told.startswith("failed")] == []
@@ -252,8 +257,8 @@ def test_those_who_leave_and_those_who_come_at_once(make, session, event, staff,
     coming = [
         (register, ticket.id, make.colleague(make.Organisation()).id, f"come{n}") for n in range(4)
     ]
-    outcomes = race(coming + [(move, "withdraw", each.id, staff.id) for each in leaving])
-    assert outcomes == ["done"] * 4 + ["withdraw done"] * 4
+    outcomes = race(coming + [(move, "withdraw_delegate", each.id, staff.id) for each in leaving])
+    assert outcomes == ["done"] * 4 + ["withdraw_delegate done"] * 4
     assert held(session) == [4]
     assert count(session, DelegateState.CONFIRMED, DelegateState.OFFERED) == 4
     assert actions.findings() == []
@@ -265,8 +270,10 @@ def test_the_same_person_withdrawn_by_several_leaves_once(
     ticket = make.ticket(event, 4)
     ola = make.delegate(ticket)
     make.delegate(ticket)
-    outcomes = race([(move, "withdraw", ola.id, staff.id) for _number in range(4)])
-    assert [told.partition(":")[0] for told in outcomes] == ["refused"] * 3 + ["withdraw done"]
+    outcomes = race([(move, "withdraw_delegate", ola.id, staff.id) for _number in range(4)])
+    assert [told.partition(":")[0] for told in outcomes] == ["refused"] * 3 + [
+        "withdraw_delegate done"
+    ]
     assert held(session) == [1]
     assert actions.findings() == []
 
@@ -293,7 +300,8 @@ def test_an_offer_is_accepted_or_it_expires_and_never_both(
     ends = offered.offer_expires_at
     last = {"now": ends - timedelta(microseconds=1)}
     outcomes = race(
-        [(move, "accept", offered.id, staff.id, (), last)] * 3 + [(expire, offered.id, ends)] * 3
+        [(move, "accept_offer", offered.id, staff.id, (), last)] * 3
+        + [(expire, offered.id, ends)] * 3
     )
     session.refresh(offered)
     session.refresh(following)
@@ -351,11 +359,15 @@ def test_who_is_killed_while_leaving_stays_and_nobody_was_offered_the_place(
     ola = make.delegate(ticket)
     waits = make.delegate(ticket, "waitlisted")
     assert (
-        race.run_and_kill(move, "withdraw", ola.id, staff.id, patch=dies_with_the_place_in_hand)
+        race.run_and_kill(
+            move, "withdraw_delegate", ola.id, staff.id, patch=dies_with_the_place_in_hand
+        )
         == -signal.SIGKILL
     )
     assert actions.states(ola, waits) == ["confirmed", "waitlisted"]
     assert actions.findings() == []
-    assert race([(move, "withdraw", ola.id, staff.id)], with_a_pause) == ["withdraw done"]
+    assert race([(move, "withdraw_delegate", ola.id, staff.id)], with_a_pause) == [
+        "withdraw_delegate done"
+    ]
     assert actions.states(ola, waits) == ["withdrawn", "offered"]
     assert actions.findings() == []

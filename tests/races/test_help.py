@@ -26,7 +26,7 @@ def agree(asked_id: UUID, person_id: UUID) -> None:
     """Say yes to a company, as the page does."""
     with transaction():
         asked = db.session.get_one(HelpRequest, asked_id)
-        requests.agree(asked, HOURS, actor=load_actor(person_id), now=clock.now())
+        requests.agree_to_request(asked, HOURS, actor=load_actor(person_id), now=clock.now())
 
 
 def with_care(_everybody: Barrier) -> None:

@@ -9,8 +9,7 @@ from sqlalchemy import func, select
 
 from portal.core import clock
 from portal.extensions import db
-from portal.members.imports import apply, service
-from portal.members.imports import jobs as imports_jobs
+from portal.members.imports import apply, jobs as imports_jobs, service
 from portal.members.imports.reader.layout import read_table
 from portal.models import AuditEvent, MemberImport, Organisation, Person
 from portal.platform import jobs
@@ -81,14 +80,14 @@ def confirmed(app, person_id):
     with app.test_request_context(), transaction():
         now = clock.now()
         actor = actor_of(db.session.get(Person, person_id), now=now)
-        row = service.upload(table, actor=actor, now=now)
-        service.match(row, row.columns, row.defaults, actor=actor, now=now)
+        row = service.upload_list(table, actor=actor, now=now)
+        service.match_columns(row, row.columns, row.defaults, actor=actor, now=now)
         id, round = row.id, row.round
     with app.test_request_context():
-        service.check(id, round, now=now)
+        service.check_rows(id, round, now=now)
         with transaction():
             row = db.session.get(MemberImport, id)
-            service.confirm(row, row.version, actor=actor, now=now)
+            service.confirm_import(row, row.version, actor=actor, now=now)
 
 
 @pytest.mark.parametrize("dies", [within_a_batch, after_a_batch_is_kept])

@@ -42,7 +42,9 @@ def approve(id: UUID, who: UUID) -> str:
     """Approve an application as one of the staff."""
     with transaction():
         row = db.session.get(MembershipApplication, id)
-        done = application_review.approve(row, today(), actor=load_actor(who), now=clock.now())
+        done = application_review.approve_application(
+            row, today(), actor=load_actor(who), now=clock.now()
+        )
     return "member" if done else "first"
 
 
@@ -53,7 +55,7 @@ def apply(organisation: UUID, tier: UUID, who: UUID) -> str:
             db.session.get(Organisation, organisation),
             db.session.get(MembershipTier, tier),
         )
-        row = applications.begin(firm, kind, actor=load_actor(who), now=clock.now())
+        row = applications.begin_application(firm, kind, actor=load_actor(who), now=clock.now())
         return str(row.id)
 
 

@@ -26,7 +26,7 @@ def book(session_id: UUID, participation_id: UUID, person_id: UUID) -> None:
     with transaction():
         session = db.session.get_one(MentorSession, session_id)
         given = {"topic": "Prices", "actor": load_actor(person_id), "now": clock.now()}
-        mentor_sessions.book(session, participation_id, **given)
+        mentor_sessions.book_session(session, participation_id, **given)
 
 
 def agree(participation_id: UUID, mentor_id: UUID, person_id: UUID) -> None:
@@ -34,7 +34,9 @@ def agree(participation_id: UUID, mentor_id: UUID, person_id: UUID) -> None:
     with transaction():
         place = db.session.get_one(Participation, participation_id)
         terms = Terms(goal="A customer", hours=6)
-        mentorings.agree(place, mentor_id, terms, actor=load_actor(person_id), now=clock.now())
+        mentorings.begin_mentoring(
+            place, mentor_id, terms, actor=load_actor(person_id), now=clock.now()
+        )
 
 
 def book_without_lock(everybody: Barrier) -> None:

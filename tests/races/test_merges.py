@@ -16,8 +16,7 @@ from portal.events.service import registrations
 from portal.extensions import db
 from portal.governance.bodies.service import seats
 from portal.initiatives.service import requests
-from portal.members.memberships.service import applications as joining
-from portal.members.memberships.service import memberships
+from portal.members.memberships.service import applications as joining, memberships
 from portal.members.merges import service
 from portal.members.organisations.service import (
     affiliations,
@@ -56,7 +55,7 @@ def approve(who: UUID) -> str:
     """Agree that the two are one."""
     with transaction():
         row = db.session.scalar(select(MergeRecord))
-        service.approve(row, actor=load_actor(who), now=clock.now())
+        service.approve_merge(row, actor=load_actor(who), now=clock.now())
     return "merged"
 
 
@@ -69,7 +68,7 @@ def give(who: UUID, person: UUID, organisation: UUID) -> str:
             "actor": load_actor(who),
             "now": clock.now(),
         }
-        affiliations.affiliate(somebody, firm, **given)
+        affiliations.affiliate_person(somebody, firm, **given)
     return "given"
 
 
@@ -195,7 +194,11 @@ def merge_while(app, session, make, firms):
 def test_nor_does_it_begin_an_application(make, merge_while):
     call = make.Call().id
     with pytest.raises(Refused, match="part of another"):
-        merge_while(lambda firm, **by: applications.begin(db.session.get(Call, call), firm, **by))
+        merge_while(
+            lambda firm, **by: applications.begin_application(
+                db.session.get(Call, call), firm, **by
+            )
+        )
 
 
 @pytest.mark.on_postgresql
@@ -206,7 +209,7 @@ def test_nor_does_it_ask_for_help(make, merge_while):
     )
 
     def ask(firm, **by):
-        requests.ask(db.session.get(CatalogueItem, item), firm, wish, key=uuid4(), **by)
+        requests.make_request(db.session.get(CatalogueItem, item), firm, wish, key=uuid4(), **by)
 
     with pytest.raises(Refused, match="part of another"):
         merge_while(ask)
@@ -225,7 +228,7 @@ def test_nor_does_it_register_for_an_event(make, firms, merge_while, is_there):
 
     def register(firm, **by):
         booking = registrations.Booking(organisation_id=firm.id, client_token="a", people=people)
-        registrations.register(db.session.get(Event, event), booking, **by)
+        registrations.register_delegates(db.session.get(Event, event), booking, **by)
 
     with pytest.raises(Refused, match="part of another"):
         merge_while(register)
@@ -244,12 +247,14 @@ def test_its_aid_counts_with_that_of_the_other_once_they_are_one(
 
     def give_aid(firm, *, actor, now):
         scheme, value = db.session.get(AidScheme, id), AidValue.of(1, "EUR", on=now.date())
-        affiliations.lock(firm.id)  # the merge ends between reading the company and counting
+        affiliations.lock_organisation(
+            firm.id
+        )  # the merge ends between reading the company and counting
         if is_offer:
             ledger.hold_aid(firm, scheme, value, about=firm, now=now)
         else:
             words = ledger.AidWords(scheme=scheme, purpose="A desk")
-            ledger.grant(firm, value, words, about=firm, actor=actor, now=now)
+            ledger.grant_aid(firm, value, words, about=firm, actor=actor, now=now)
 
     with pytest.raises(Refused, match="has room for"):
         merge_while(give_aid)
@@ -264,8 +269,8 @@ KARI = InvitedPerson(email="kari@example.org", name="Kari")
 INVITEE = invitations.Invitee(email=KARI.email, role=AffiliationRole.MEMBER)
 DEEDS_OF_OTHERS = {
     "note": lambda firm, **by: contact_notes.note_talk(firm, TALK, key=uuid4(), **by),
-    "cohort": lambda firm, **by: cohorts.admit(the_only(Cohort), firm, reason="So.", **by),
-    "seat": lambda firm, **by: seats.appoint(
+    "cohort": lambda firm, **by: cohorts.admit_company(the_only(Cohort), firm, reason="So.", **by),
+    "seat": lambda firm, **by: seats.appoint_holder(
         the_only(Body), KARI, seats.SeatTerms(organisation_id=firm.id), **by
     ),
     "seat of another": lambda firm, **by: seats.hand_on(
@@ -274,7 +279,7 @@ DEEDS_OF_OTHERS = {
     "membership": lambda firm, **by: memberships.start_membership(
         firm, the_only(MembershipTier), from_on=date(2026, 1, 1), to_on=date(2027, 1, 1), **by
     ),
-    "invitation": lambda firm, **by: invitations.invite(firm, INVITEE, **by),
+    "invitation": lambda firm, **by: invitations.invite_person(firm, INVITEE, **by),
     "request to join": lambda firm, **by: join_requests.ask_to_join(firm, "", **by),
 }
 
@@ -292,4 +297,6 @@ def test_nor_is_anything_added_to_it(make, merge_while, deed):
 def test_nor_does_it_apply_for_membership(make, merge_while):
     make.MembershipTier()
     with pytest.raises(Refused, match="part of another"):
-        merge_while(lambda firm, **by: joining.begin(firm, the_only(MembershipTier), **by))
+        merge_while(
+            lambda firm, **by: joining.begin_application(firm, the_only(MembershipTier), **by)
+        )

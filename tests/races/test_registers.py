@@ -102,7 +102,7 @@ def test_a_company_that_is_merged_gets_no_record(app, session, make, firm, staff
     merging = meanwhile(app, ask_for_records, after=(merges, "lock_rows"))
     with app.app_context(), merging, transaction():
         row = db.session.scalar(select(MergeRecord))
-        merges.approve(row, actor=load_actor(staff), now=clock.now())
+        merges.approve_merge(row, actor=load_actor(staff), now=clock.now())
     assert session.scalar(select(CompanyRecord)) is None
 
 
@@ -120,8 +120,8 @@ def test_an_edit_does_not_fail_the_job(app, session, firm, monkeypatch):
 def test_nor_do_staff_who_leave_its_news(app, session, firm, staff):
     session.add(CompanyRecord(organisation_id=firm, name="Lyd", news_since=clock.now()))
     session.commit()
-    leaving = meanwhile(app, ask_for_records, after=(company_records, "leave"))
+    leaving = meanwhile(app, ask_for_records, after=(company_records, "ignore_register"))
     with app.app_context(), leaving, transaction():
         record, actor = db.session.scalar(select(CompanyRecord)), load_actor(staff)
-        company_records.leave(record, actor=actor, now=clock.now())
+        company_records.ignore_register(record, actor=actor, now=clock.now())
     assert session.scalar(select(CompanyRecord.news_since)) is None

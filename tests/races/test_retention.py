@@ -67,7 +67,7 @@ def test_an_application_that_is_resumed_meanwhile_keeps_its_answers(app, session
     with app.app_context(), transaction():
         row, now = db.session.get_one(MembershipApplication, id), clock.now()
         actor = actor_of(db.session.get_one(Person, staff), now=now)
-        application_review.resume(row, actor=actor, now=now)
+        application_review.resume_application(row, actor=actor, now=now)
         with clearing(app, "applications"):
             db.session.flush()
             db.session.commit()

@@ -32,7 +32,7 @@ def begin(who: UUID) -> None:
     with transaction():
         call = db.session.scalar(select(Call))
         organisation = db.session.scalar(select(Organisation))
-        applications.begin(call, organisation, actor=load_actor(who), now=clock.now())
+        applications.begin_application(call, organisation, actor=load_actor(who), now=clock.now())
 
 
 def unpublish(who: UUID) -> None:
@@ -47,7 +47,7 @@ def submit(who: UUID, id: UUID) -> None:
     with transaction():
         application = any_application(id)
         sleep(MOMENT / 2)
-        applications.submit(application, actor=load_actor(who), now=clock.now())
+        applications.submit_application(application, actor=load_actor(who), now=clock.now())
 
 
 def take_back(who: UUID, id: UUID) -> None:

@@ -42,7 +42,7 @@ def with_care(_everybody: Barrier) -> None:
 
 def without_lock(everybody: Barrier) -> None:
     """Take the lock away: count in one transaction, and act on it in another."""
-    affiliations.lock = lambda _organisation_id: None
+    affiliations.lock_organisation = lambda _organisation_id: None
 
     def look(*given, **more):
         found = seats(*given, **more)

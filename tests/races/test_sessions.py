@@ -48,7 +48,7 @@ def test_signing_out_everywhere_and_a_block_do_not_wait_for_each_other(app, sess
     @transaction()
     def block():
         person = db.session.get_one(Person, id, with_for_update={"key_share": True})
-        staff_roles.block(person, actor=load_actor(staff), now=clock.now())
+        staff_roles.block_person(person, actor=load_actor(staff), now=clock.now())
 
     with meanwhile(app, block, after=(sessions, "end_sessions")):
         answer = post(browser, "members.end_other_sessions")()

@@ -26,7 +26,7 @@ def vote(ballot_id: UUID, person_id: UUID, option_id: UUID) -> str:
     with transaction():
         actor = load_actor(person_id)
         right = electorate.right(ballot_id, "strime", actor=actor)
-        counts = service.cast(right, [option_id], actor=actor, now=clock.now())
+        counts = service.cast_votes(right, [option_id], actor=actor, now=clock.now())
     return "counts" if counts else "too late"
 
 

@@ -8,8 +8,7 @@ from typing import Any
 from urllib.parse import parse_qs, unquote, urlsplit
 
 from bs4 import BeautifulSoup, Tag
-from flask import Flask, url_for
-from flask import session as cookie
+from flask import Flask, session as cookie, url_for
 from flask_wtf.csrf import generate_csrf
 from lxml.html import FormElement, HtmlElement, document_fromstring, fragment_fromstring
 from sqlalchemy.orm import Session

@@ -13,7 +13,7 @@ def erase(app, session, *people):
     session.commit()
     for id in [person.id for person in people]:
         with app.test_request_context(), transaction():
-            erasure.wipe(db.session.get_one(Person, id), actor=PORTAL, now=clock.now())
+            erasure.wipe_identity(db.session.get_one(Person, id), actor=PORTAL, now=clock.now())
     session.rollback()
 
 

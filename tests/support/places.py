@@ -58,7 +58,7 @@ class EventActions:
         )
         booking = Booking(organisation_id=organisation.id, people=attendees, **options)
         event = tickets[0].event
-        registration_id = self(registrations.register, event, booking, by=by, **when)
+        registration_id = self(registrations.register_delegates, event, booking, by=by, **when)
         delegates = select(Delegate).where(Delegate.registration_id == registration_id)
         return list(self.session.scalars(delegates.order_by(Delegate.id)))
 
@@ -87,7 +87,7 @@ class EventActions:
         self.session.commit()
         id = event.id if event else None
         with self.app.app_context(), transaction(writing=False):
-            problems = checks.audit(id, now=now or clock.now())
+            problems = checks.check_places(id, now=now or clock.now())
         return [(finding.invariant, finding.about.text) for finding in problems]
 
 

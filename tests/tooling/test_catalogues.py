@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from portal.cli.catalogues import compile_all, complain
+from portal.cli.catalogues import compile_all, report_faults
 
 HEADER = 'msgid ""\nmsgstr "Content-Type: text/plain; charset=utf-8\\n"\n\n'
 GOOD = """
@@ -41,7 +41,7 @@ def write(root: Path, entries: str) -> None:
 
 
 def test_a_whole_catalogue_is_praised_by_silence(root):
-    assert list(complain(root)) == []
+    assert list(report_faults(root)) == []
 
 
 @pytest.mark.parametrize(
@@ -61,7 +61,7 @@ def test_a_whole_catalogue_is_praised_by_silence(root):
 def test_what_is_wrong_is_named(root, before, after, complaint):
     assert before in GOOD
     write(root, GOOD.replace(before, after))
-    assert list(complain(root)) == [complaint]
+    assert list(report_faults(root)) == [complaint]
 
 
 def test_a_catalogue_is_compiled_again_only_when_it_changed(root):

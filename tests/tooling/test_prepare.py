@@ -230,7 +230,7 @@ def test_a_database_that_does_not_answer_is_told_in_one_sentence(opened, tmp_pat
     folder = tmp_path / "missing"
     app = opened(database_url=f"sqlite:///{folder / 'portal.db'}")
     with app.app_context(), pytest.raises(SettingError) as wrong:
-        prepare.fill(app.config["SETTINGS"])
+        prepare.prepare_database(app.config["SETTINGS"])
     assert str(wrong.value) == (
         f"The database sqlite:///{folder}/portal.db does not open (unable to open database file):"
         " check DATABASE_URL and that the database runs."
@@ -243,7 +243,7 @@ def test_a_database_in_another_encoding_is_refused_and_stays_empty(made_with, en
     app = made_with(encoding, "C")
     with app.app_context():
         with pytest.raises(SettingError, match=f"has the encoding {encoding}.* ENCODING 'UTF8'"):
-            prepare.fill(app.config["SETTINGS"])
+            prepare.prepare_database(app.config["SETTINGS"])
         assert schema.table_names() == set()
 
 
@@ -270,7 +270,7 @@ def test_a_database_in_which_no_table_may_be_made_is_told_in_one_sentence(
 ):
     app = made_with(setting=setting)
     with app.app_context(), pytest.raises(SettingError, match=f"{reason}.* must own the database"):
-        prepare.fill(app.config["SETTINGS"])
+        prepare.prepare_database(app.config["SETTINGS"])
 
 
 @pytest.mark.on_postgresql

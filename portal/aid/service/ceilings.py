@@ -56,12 +56,12 @@ def require_room(
     together = rooms[0].undertaking(on)
     if needs_history:
         require_history(organisation, together)
-    if reasons := excesses(organisation, values, rooms, on=on):
+    if reasons := explain_excesses(organisation, values, rooms, on=on):
         raise Refused(reasons[0])
     return together
 
 
-def excesses(
+def explain_excesses(
     organisation: Organisation,
     values: Mapping[AidScheme, AidValue],
     rooms: Sequence[AidRoom],
@@ -91,7 +91,7 @@ def excesses_in_turn(
             room.beside_offers(offered.intersection(room.undertaking(on)), value.cents)
             for room, value in zip(rooms[organisation.id], values.values(), strict=True)
         ]
-        if reasons := excesses(organisation, values, left, on=on):
+        if reasons := explain_excesses(organisation, values, left, on=on):
             refused += [(organisation, reason) for reason in reasons]
         else:
             offered.add(organisation.id)

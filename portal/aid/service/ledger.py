@@ -15,8 +15,7 @@ from sqlalchemy import delete, select
 from portal.aid import mails as letters
 from portal.aid.audit_actions import AidAction
 from portal.aid.pasted_lines import PastedGrant, WrongLine
-from portal.aid.queries import doubles
-from portal.aid.queries import ledger as queries
+from portal.aid.queries import doubles, ledger as queries
 from portal.aid.queries.accounts import places_without_aid
 from portal.aid.queries.ledger import REGISTER
 from portal.aid.rules import working_days_after
@@ -123,7 +122,7 @@ def hold_aid(
     return reservation
 
 
-def release(about: Row) -> None:
+def release_room(about: Row) -> None:
     """Release the room that an offer held."""
     db.session.execute(
         delete(AidHold).where(
@@ -132,7 +131,7 @@ def release(about: Row) -> None:
     )
 
 
-def grant(
+def grant_aid(
     organisation: Organisation,
     value: AidValue,
     words: AidWords,
@@ -155,18 +154,18 @@ def grant(
     if others := queries.names_beside(organisation, together):
         beside = Sentence(TOGETHER, {"companies": ", ".join(others)})
         words = replace(words, reason=in_both(beside))
-    entry = write(
+    entry = add_line(
         organisation, value, words, kind=AidKind.GRANTED, granted_on=today(now=now),
         about=about, actor=actor, now=now,
     )  # fmt: skip
     due = working_days_after(today(now=now), words.scheme.register_days)
     db.session.add(AidNotice(entry=entry, register_due_on=due))
-    record(AidAction.GRANTED, entry, actor=actor, now=now)
+    audit_line(AidAction.GRANTED, entry, actor=actor, now=now)
     mail.queue(*letters.grant_letters(entry, people_who_bind(organisation.id, now=now)))
     return entry
 
 
-def enter(
+def enter_earlier_aid(
     organisation: Organisation,
     value: AidValue,
     words: AidWords,
@@ -200,12 +199,12 @@ def enter(
     if words.key and declared and not is_another:
         require_not_declared(organisation, value, granted_on=granted_on)
     kind = AidKind.DECLARED if declared else AidKind.EARLIER
-    entry = write(
+    entry = add_line(
         organisation, value, words, kind=kind, granted_on=granted_on, about=about, actor=actor,
         now=now,
     )  # fmt: skip
     action = AidAction.DECLARED if declared else AidAction.ENTERED
-    record(action, entry, actor=actor, now=now)
+    audit_line(action, entry, actor=actor, now=now)
     return entry
 
 
@@ -225,7 +224,7 @@ def enter_lines(
     for each in new:
         if actor.belongs_to(each.organisation.id):
             raise Mistake("lines", Sentence(OWN, {"company": each.organisation.display_name}))
-        enter(
+        enter_earlier_aid(
             each.organisation, AidValue.of(each.amount, each.currency, on=each.granted_on),
             AidWords(scheme=scheme, purpose=each.purpose, grantor=each.grantor),
             granted_on=each.granted_on, declared=bool(each.grantor), actor=actor, now=now,
@@ -240,7 +239,7 @@ def list_for_register(entry: AidEntry, *, actor: Actor, now: datetime) -> None:
         return
     due = working_days_after(entry.granted_on, entry.scheme.register_days)
     db.session.add(AidNotice(entry=entry, register_due_on=due))
-    record(AidAction.LISTED, entry, actor=actor, now=now)
+    audit_line(AidAction.LISTED, entry, actor=actor, now=now)
 
 
 def note_registered(
@@ -267,7 +266,7 @@ def note_registered(
     notice.registered_by_id = actor.id
     if notice.registered_cents is None or not keep_sum:
         notice.registered_cents = left
-    record(AidAction.REGISTERED, notice.entry, actor=actor, now=now)
+    audit_line(AidAction.REGISTERED, notice.entry, actor=actor, now=now)
 
 
 def note_not_registered(notice: AidNotice, *, actor: Actor, now: datetime) -> None:
@@ -278,10 +277,10 @@ def note_not_registered(notice: AidNotice, *, actor: Actor, now: datetime) -> No
     if queries.taken_back(entry):  # the time for a correction goes with what was to be corrected
         first = working_days_after(entry.granted_on, entry.scheme.register_days)
         notice.register_due_on = min(notice.register_due_on, first)
-    record(AidAction.NOT_REGISTERED, notice.entry, actor=actor, now=now)
+    audit_line(AidAction.NOT_REGISTERED, notice.entry, actor=actor, now=now)
 
 
-def remind(*, now: datetime) -> None:
+def remind_of_register(*, now: datetime) -> None:
     """Write once of what to register or correct there within a week, to those who may note it."""
     due = queries.notices_to_remind(today(now=now + SOON))
     by_reader: dict[Person, list[AidNotice]] = {}
@@ -342,7 +341,7 @@ def take_back(
         reverses_id=entry.id, entered_by_id=None if actor is PORTAL else actor.id, created_at=now,
     )  # fmt: skip
     db.session.add(back)
-    record(AidAction.TAKEN_BACK, back, actor=actor, now=now)
+    audit_line(AidAction.TAKEN_BACK, back, actor=actor, now=now)
     ask_for_correction(entry, left, now=now)
     signed_for = entry.kind is AidKind.EARLIER and entry.about_id  # with a place in a cohort
     if entry.kind is AidKind.GRANTED or signed_for:
@@ -401,7 +400,7 @@ def require_new(
         raise Mistake("number", SAME_NUMBER) if words.part else Mistake("purpose", SAME)
 
 
-def write(
+def add_line(
     organisation: Organisation,
     value: AidValue,
     words: AidWords,
@@ -427,7 +426,7 @@ def write(
     return entry
 
 
-def record(action: AidAction, entry: AidEntry, *, actor: Actor, now: datetime) -> None:
+def audit_line(action: AidAction, entry: AidEntry, *, actor: Actor, now: datetime) -> None:
     """Record in the organisation's timeline what was written."""
     db.session.flush()  # a new one has its organisation's id only then
     own_words = stored_text(entry, "reason")

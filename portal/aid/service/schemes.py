@@ -12,7 +12,7 @@ from portal.aid.audit_actions import AidAction
 from portal.aid.rules import DE_MINIMIS
 from portal.aid.wording import translated_text
 from portal.core.errors import Mistake
-from portal.core.slugs import distinct, slug
+from portal.core.slugs import distinct_name, slug
 from portal.core.wording import N_, Bilingual, Money, Sentence
 from portal.extensions import db
 from portal.models import PORTAL, Actor, AidScheme, Cluster, CompanyRecord, Organisation, ResultRow
@@ -59,20 +59,22 @@ def write_first_schemes(*, now: datetime) -> None:
             db.session.add(AidScheme(key=key, created_at=now, **words))
 
 
-def add(words: Mapping[str, Any], *, id: UUID | None, actor: Actor, now: datetime) -> AidScheme:
+def add_scheme(
+    words: Mapping[str, Any], *, id: UUID | None, actor: Actor, now: datetime
+) -> AidScheme:
     """Add a legal basis that aid is granted on; sent twice, it is there once."""
     if id and (here := db.session.get(AidScheme, id)):
         return here
     require_free_names(words, former={})
     used_keys = db.session.scalars(select(AidScheme.key)).all()
-    key = distinct(slug(words["name_en"], between="_") or "basis", used_keys, between="_")
+    key = distinct_name(slug(words["name_en"], between="_") or "basis", used_keys, between="_")
     scheme = AidScheme(id=id, key=key, created_at=now, **{name: words[name] for name in FIELDS})
     db.session.add(scheme)
     audit.record(AidAction.SCHEME_ADDED, scheme, actor=actor, now=now)
     return scheme
 
 
-def edit(
+def edit_scheme(
     scheme: AidScheme,
     words: Mapping[str, object],
     *,

@@ -5,8 +5,7 @@ from datetime import date, datetime
 from sqlalchemy import delete, select
 
 from portal.aid.audit_actions import AidAction
-from portal.aid.queries import accounts, groups
-from portal.aid.queries import ledger as queries
+from portal.aid.queries import accounts, groups, ledger as queries
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
@@ -61,7 +60,7 @@ def propose_link(
         parent=parent, child=child, valid_from=valid_from, basis=basis, created_at=now
     )
     db.session.add(link)
-    record(AidAction.LINK_PROPOSED, link, actor=actor, now=now)
+    audit_link(AidAction.LINK_PROPOSED, link, actor=actor, now=now)
     return link
 
 
@@ -81,7 +80,7 @@ def propose_from_registers(*, now: datetime) -> int:
                     basis=together.basis[other.id], created_at=now,
                 )  # fmt: skip
                 db.session.add(link)
-                record(AidAction.LINK_PROPOSED, link, actor=PORTAL, now=now)
+                audit_link(AidAction.LINK_PROPOSED, link, actor=PORTAL, now=now)
                 new += 1
     return new
 
@@ -96,7 +95,7 @@ def ask_about_ends(*, now: datetime) -> None:
     db.session.execute(delete(Reminder).where(questions, Reminder.subject_id.not_in(list(links))))
     for id in links.keys() - set(db.session.scalars(select(Reminder.subject_id).where(questions))):
         db.session.add(Reminder(subject_id=id, rule=groups.ENDED, sent_at=now))
-        record(AidAction.LINK_END_PROPOSED, links[id], actor=PORTAL, now=now)
+        audit_link(AidAction.LINK_END_PROPOSED, links[id], actor=PORTAL, now=now)
 
 
 def judge_link(link: ControlLink, *, controls: bool, actor: Actor, now: datetime) -> None:
@@ -110,7 +109,7 @@ def judge_link(link: ControlLink, *, controls: bool, actor: Actor, now: datetime
         link.state = LinkState.CONFIRMED if controls else LinkState.REFUSED
         link.judged_at, link.judged_by_id = now, actor.id
     action = AidAction.LINK_CONFIRMED if controls else AidAction.LINK_REFUSED
-    record(action, link, actor=actor, now=now)
+    audit_link(action, link, actor=actor, now=now)
 
 
 def end_link(link: ControlLink, on: date, *, actor: Actor, now: datetime) -> None:
@@ -124,10 +123,10 @@ def end_link(link: ControlLink, on: date, *, actor: Actor, now: datetime) -> Non
     lock_schemes()
     if on == link.valid_from:
         link.state, link.judged_at, link.judged_by_id = LinkState.REFUSED, now, actor.id
-        record(AidAction.LINK_REFUSED, link, actor=actor, now=now)
+        audit_link(AidAction.LINK_REFUSED, link, actor=actor, now=now)
         return
     link.valid_to = on
-    record(AidAction.LINK_ENDED, link, actor=actor, now=now)
+    audit_link(AidAction.LINK_ENDED, link, actor=actor, now=now)
 
 
 def lock_schemes() -> None:
@@ -168,7 +167,7 @@ def reopen_history(organisation: Organisation, *, actor: Actor, now: datetime) -
         audit.record(AidAction.HISTORY_REOPENED, organisation, actor=actor, now=now)
 
 
-def record(action: AidAction, link: ControlLink, *, actor: Actor, now: datetime) -> None:
+def audit_link(action: AidAction, link: ControlLink, *, actor: Actor, now: datetime) -> None:
     """Record in the timeline of the controlled company what became of a link.
 
     How staff know of it is left out: the company reads its timeline.

@@ -115,7 +115,9 @@ def _explain_failures(file: Path) -> Iterator[None]:
         reason = str(error).partition("\n")[0]
         raise click.ClickException(f"The file store does not answer ({reason}).") from error
     except UNAVAILABLE as error:
-        raise click.ClickException(outages.explain(error).get("advice", str(error))) from error
+        raise click.ClickException(
+            outages.explain_outage(error).get("advice", str(error))
+        ) from error
     except DatabaseError as error:
         if outages.code_of(error) not in {sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB}:
             raise

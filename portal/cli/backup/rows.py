@@ -16,6 +16,7 @@ from sqlalchemy import (
     Column,
     ColumnElement,
     Connection,
+    Enum as EnumType,
     String,
     Table,
     insert,
@@ -23,7 +24,6 @@ from sqlalchemy import (
     select,
     type_coerce,
 )
-from sqlalchemy import Enum as EnumType
 from sqlalchemy.types import TypeDecorator
 
 from portal.core.wording import NAMELESS

@@ -37,7 +37,7 @@ def enter_grant(demo: Demo, script: Entry, *, now: datetime) -> None:
         if "cohort" in script
         else None
     )
-    ledger.enter(
+    ledger.enter_earlier_aid(
         demo.organisations[script["organisation"]], value, words, granted_on=day,
         declared=bool(grantor), about=place, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now,
     )  # fmt: skip

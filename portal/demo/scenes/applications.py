@@ -9,8 +9,7 @@ from portal.demo.content import Entry, applications, call_entry, organisation_en
 from portal.demo.steps import Demo
 from portal.models import PORTAL, QuestionKind
 from portal.platform.files import Upload
-from portal.programmes.service import answers, messages
-from portal.programmes.service import applications as application_service
+from portal.programmes.service import answers, applications as application_service, messages
 
 #: When drafts are reminded of, before their call closes.
 REMINDERS = (timedelta(days=7), timedelta(days=1))
@@ -41,14 +40,14 @@ def schedule_application(demo: Demo, call: str, entry: Entry) -> None:
                 reminded_at,
                 act_as_portal,
                 (call, entry["organisation"]),
-                application_service.remind,
+                application_service.remind_of_deadline,
             )
     if entry["status"] == "lapsed":
         demo.add(
             closes + timedelta(minutes=1),
             act_as_portal,
             (call, entry["organisation"]),
-            application_service.lapse,
+            application_service.lapse_application,
         )
     if entry["status"] == "withdrawn":
         demo.add(at(entry["over"]), withdraw_application, call, entry)
@@ -75,7 +74,9 @@ def begin_application(demo: Demo, call: str, entry: Entry, *, now: datetime) -> 
     """Begin a draft; staff may, on the telephone."""
     actor = demo.actor(entry.get("helped_by", entry["by"]), now=now)
     organisation = demo.organisations[entry["organisation"]]
-    row = application_service.begin(demo.calls[call], organisation, actor=actor, now=now)
+    row = application_service.begin_application(
+        demo.calls[call], organisation, actor=actor, now=now
+    )
     demo.applications[call, entry["organisation"]] = row
 
 
@@ -87,7 +88,7 @@ def save_answers(
     page_answers = [read_answer(demo, form, entry, key=key) for key in keys]
     actor = demo.actor(entry.get("helped_by", entry["by"]), now=now)
     row = demo.applications[call, entry["organisation"]]
-    answers.answer(row, page_answers, actor=actor, now=now)
+    answers.save_answers(row, page_answers, actor=actor, now=now)
 
 
 def read_answer(demo: Demo, form: str, entry: Entry, *, key: str) -> answers.AnswerInput:
@@ -112,14 +113,14 @@ def write_message(demo: Demo, call: str, details: tuple[Entry, Entry], *, now: d
     entry, message = details
     row = demo.applications[call, entry["organisation"]]
     actor = demo.actor(message["by"], now=now)
-    messages.write(row, message["text"], actor=actor, now=now)
+    messages.send_message(row, message["text"], actor=actor, now=now)
 
 
 def submit_application(demo: Demo, call: str, entry: Entry, *, now: datetime) -> None:
     """Send an application."""
     actor = demo.actor(entry["by"], now=now)
     row = demo.applications[call, entry["organisation"]]
-    application_service.submit(row, actor=actor, now=now)
+    application_service.submit_application(row, actor=actor, now=now)
 
 
 def act_as_portal(
@@ -133,7 +134,7 @@ def withdraw_application(demo: Demo, call: str, entry: Entry, *, now: datetime) 
     """Withdraw an application, with a reason."""
     actor = demo.actor(entry["by"], now=now)
     row = demo.applications[call, entry["organisation"]]
-    application_service.withdraw(row, reason=entry["reason"], actor=actor, now=now)
+    application_service.withdraw_application(row, reason=entry["reason"], actor=actor, now=now)
 
 
 def draw_decks() -> dict[str, Upload]:

@@ -78,7 +78,7 @@ def draw_documents() -> dict[str, Upload]:
 def begin_assessment(demo: Demo, script: Entry, *, now: datetime) -> None:
     """Begin to get ready: plan the visit, and give the own scores."""
     actor, day = demo.actor(OFFICE, now=now), demo.calendar.day
-    assessment = assessments.begin(actor=actor, now=now)
+    assessment = assessments.begin_assessment(actor=actor, now=now)
     first, last = map(day, script["visit"])
     assessments.plan_visit(assessment, first, last, actor=actor, now=now)
     notes = comments_of(script)
@@ -97,10 +97,10 @@ def freeze_evidence(demo: Demo, script: Entry, locked_hash: str, *, now: datetim
     assessment, actor = current_assessment(), demo.actor(OFFICE, now=now)
     for entry in script["expert"]:
         invitee = InvitedPerson(email=entry["email"], name=entry["name"], language="nb")
-        expert = experts.invite(assessment, invitee, actor=actor, now=now)
+        expert = experts.invite_expert(assessment, invitee, actor=actor, now=now)
         expert.person.password_hash = locked_hash
         demo.people[entry["name"]] = expert.person.id
-    packs.freeze(assessment, values=readings.work_out(now=now), actor=actor, now=now)
+    packs.freeze_pack(assessment, values=readings.work_out(now=now), actor=actor, now=now)
 
 
 def make_archive() -> None:
@@ -112,7 +112,7 @@ def make_archive() -> None:
 
 def verify_expert(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Verify an expert's address, as the link in the invitation does."""
-    accounts.verify(demo.person(entry["name"]), now=now)
+    accounts.verify_address(demo.person(entry["name"]), now=now)
 
 
 def give_expert_scores(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -129,13 +129,17 @@ def give_expert_scores(demo: Demo, entry: Entry, *, now: datetime) -> None:
 def ask_question(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Ask the office what an expert wants to know."""
     about, actor = score_of(entry["question"]).indicator_id, demo.actor(entry["expert"], now=now)
-    experts.ask(current_assessment(), about, entry["text"], key=uuid7(), actor=actor, now=now)
+    experts.ask_question(
+        current_assessment(), about, entry["text"], key=uuid7(), actor=actor, now=now
+    )
 
 
 def answer_question(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Answer an expert."""
     question, actor = one(ExpertQuestion, question=entry["text"]), demo.actor(OFFICE, now=now)
-    experts.answer(question, entry["answer"], version=question.version, actor=actor, now=now)
+    experts.answer_question(
+        question, entry["answer"], version=question.version, actor=actor, now=now
+    )
 
 
 def enter_result(demo: Demo, script: Entry, *, now: datetime) -> None:

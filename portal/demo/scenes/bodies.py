@@ -62,7 +62,7 @@ def appoint_to_seat(demo: Demo, entry: Entry, seat: list[str], *, now: datetime)
         days=rules.SeatPeriod(last=last),
     )
     invitee = InvitedPerson(email=demo.person(name).email)
-    seats.appoint(body, invitee, terms, actor=demo.actor(OFFICE, now=now), now=now)
+    seats.appoint_holder(body, invitee, terms, actor=demo.actor(OFFICE, now=now), now=now)
 
 
 def appoint_deputy(demo: Demo, entry: Entry, deputy: list[str], *, now: datetime) -> None:
@@ -74,7 +74,7 @@ def appoint_deputy(demo: Demo, entry: Entry, deputy: list[str], *, now: datetime
         deputy_of_id=one(BodySeat, body_id=body.id, person_id=demo.people[holder]).id,
     )
     invitee = InvitedPerson(email=demo.person(name).email)
-    seats.appoint(body, invitee, terms, actor=demo.actor(OFFICE, now=now), now=now)
+    seats.appoint_holder(body, invitee, terms, actor=demo.actor(OFFICE, now=now), now=now)
 
 
 def accept_rules(demo: Demo, entry: Entry, seat: list[str], *, now: datetime) -> None:
@@ -90,4 +90,6 @@ def join_body(demo: Demo, entry: Entry, request: tuple[str, str], *, now: dateti
     name, message = request
     body, standing = demo.bodies[entry["key"]], standing_rules()
     rules_id = standing.id if standing and body.rivals else None
-    applications.join(body, message, revision_id=rules_id, actor=demo.actor(name, now=now), now=now)
+    applications.join_body(
+        body, message, revision_id=rules_id, actor=demo.actor(name, now=now), now=now
+    )

@@ -27,7 +27,9 @@ def propose_name(demo: Demo, entry: Entry, *, now: datetime) -> None:
     key = entry["organisation"]
     row, actor = demo.organisations[key], demo.actor(first_person(key), now=now)
     identity = replace(identity_proposals.identity_of(row), display_name=entry["name"])
-    identity_proposals.propose(row, identity, message=entry["message"], actor=actor, now=now)
+    identity_proposals.propose_identity(
+        row, identity, message=entry["message"], actor=actor, now=now
+    )
 
 
 def end_affiliation(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -48,4 +50,4 @@ def propose_merge(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let staff propose to merge the two accounts, which nobody has looked at yet."""
     at_work, at_home = demo.person(entry["name"]), one(Person, email=entry["email"])
     actor = demo.actor(OFFICE, now=now)
-    service.propose(at_work, at_home, entry["reason"], actor=actor, now=now)
+    service.propose_merge(at_work, at_home, entry["reason"], actor=actor, now=now)

@@ -74,7 +74,7 @@ def open_account(demo: Demo, entry: Entry, password_hash: str, *, now: datetime)
     if person is None:
         raise RuntimeError(f"Two people of the demo have the address {entry['email']}")
     person.phone = entry.get("phone", "")
-    accounts.verify(person, now=now)
+    accounts.verify_address(person, now=now)
     demo.people[entry.get("key", entry["name"])] = person.id
     demo.people[entry["name"]] = person.id
     return person

@@ -70,7 +70,7 @@ def schedule_milestone(demo: Demo, goal: Goal) -> None:
     """Add how far a milestone came: begun, handed in, judged, missed or dropped."""
     due, state = goal.script["due"], MilestoneState.of(goal.script["state"])
     day = demo.calendar.at(f"{due} 10:00")
-    demo.add(day - REMINDED, act_as_portal, goal, milestones.remind)
+    demo.add(day - REMINDED, act_as_portal, goal, milestones.remind_of_milestone)
     if state in {MilestoneState.IN_PROGRESS, MilestoneState.SUBMITTED, MilestoneState.ACHIEVED}:
         demo.add(min(day - timedelta(days=11), demo.now - timedelta(days=8)), start_milestone, goal)
     if state is MilestoneState.SUBMITTED:
@@ -79,7 +79,7 @@ def schedule_milestone(demo: Demo, goal: Goal) -> None:
         demo.add(day - timedelta(days=3), hand_in_milestone, goal)
         demo.add(day + timedelta(days=2), judge_milestone, goal)
     if state is MilestoneState.MISSED:
-        demo.add(day + MISSED, act_as_portal, goal, milestones.miss)
+        demo.add(day + MISSED, act_as_portal, goal, milestones.miss_milestone)
     if state is MilestoneState.DROPPED:
         demo.add(day - timedelta(days=4), drop_milestone, goal)
 
@@ -93,7 +93,7 @@ def participation(demo: Demo, key: tuple[str, str]) -> Participation:
 def admit_company(demo: Demo, key: tuple[str, str], reason: str, *, now: datetime) -> None:
     """Admit a company without an application."""
     cohort, organisation = demo.cohorts[key[0]], demo.organisations[key[1]]
-    cohorts.admit(
+    cohorts.admit_company(
         cohort, organisation, reason=reason, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now
     )
 
@@ -102,7 +102,7 @@ def sign_agreement(demo: Demo, key: tuple[str, str], who: str, *, now: datetime)
     """Let the company sign what there is to sign."""
     if participation(demo, key).agreement_id:
         actor = demo.actor(who, now=now)
-        support.sign(participation(demo, key), name=who, actor=actor, now=now)
+        support.sign_agreement(participation(demo, key), name=who, actor=actor, now=now)
 
 
 def name_responsible(demo: Demo, key: tuple[str, str], who: str, *, now: datetime) -> None:
@@ -113,7 +113,9 @@ def name_responsible(demo: Demo, key: tuple[str, str], who: str, *, now: datetim
 
 def move_participation(demo: Demo, key: tuple[str, str], move: str, *, now: datetime) -> None:
     """Let a company begin, pause, finish or graduate."""
-    cohorts.move(participation(demo, key), move, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now)
+    cohorts.move_participation(
+        participation(demo, key), move, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now
+    )
 
 
 def end_participation(demo: Demo, key: tuple[str, str], entry: Entry, *, now: datetime) -> None:
@@ -121,10 +123,10 @@ def end_participation(demo: Demo, key: tuple[str, str], entry: Entry, *, now: da
     row = participation(demo, key)
     if "left" in entry:
         actor = demo.actor(entry["responsible"], now=now)
-        cohorts.leave(row, reason=entry["left_because"], actor=actor, now=now)
+        cohorts.leave_cohort(row, reason=entry["left_because"], actor=actor, now=now)
     else:
         actor, reason = demo.actor(PROGRAMME_LEAD, now=now), entry["terminated_because"]
-        cohorts.terminate(row, reason=reason, actor=actor, now=now)
+        cohorts.terminate_participation(row, reason=reason, actor=actor, now=now)
 
 
 def plan_milestone(demo: Demo, goal: Goal, *, now: datetime) -> None:
@@ -136,7 +138,7 @@ def plan_milestone(demo: Demo, goal: Goal, *, now: datetime) -> None:
         owner_id=demo.people[goal.owner],
     )
     actor = demo.actor(goal.responsible, now=now)
-    milestones.plan(participation(demo, goal.company), words, actor=actor, now=now)
+    milestones.plan_milestone(participation(demo, goal.company), words, actor=actor, now=now)
 
 
 def milestone(demo: Demo, goal: Goal) -> Milestone:
@@ -153,7 +155,7 @@ def act_as_portal(demo: Demo, goal: Goal, action: Callable[..., None], *, now: d
 def start_milestone(demo: Demo, goal: Goal, *, now: datetime) -> None:
     """Let a milestone's owner start it."""
     actor = demo.actor(goal.owner, now=now)
-    milestones.start(milestone(demo, goal), actor=actor, now=now)
+    milestones.start_milestone(milestone(demo, goal), actor=actor, now=now)
 
 
 def hand_in_milestone(demo: Demo, goal: Goal, *, now: datetime) -> None:
@@ -166,10 +168,10 @@ def hand_in_milestone(demo: Demo, goal: Goal, *, now: datetime) -> None:
 def judge_milestone(demo: Demo, goal: Goal, *, now: datetime) -> None:
     """Let staff count it as achieved."""
     row, actor = milestone(demo, goal), demo.actor(PROGRAMME_LEAD, now=now)
-    milestones.judge(row, achieved=True, note=goal.script["note"], actor=actor, now=now)
+    milestones.judge_milestone(row, achieved=True, note=goal.script["note"], actor=actor, now=now)
 
 
 def drop_milestone(demo: Demo, goal: Goal, *, now: datetime) -> None:
     """Let staff give it up, as agreed with the company."""
     row, actor = milestone(demo, goal), demo.actor(PROGRAMME_LEAD, now=now)
-    milestones.drop(row, reason=goal.script["note"], actor=actor, now=now)
+    milestones.drop_milestone(row, reason=goal.script["note"], actor=actor, now=now)

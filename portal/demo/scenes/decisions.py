@@ -43,7 +43,7 @@ def schedule_decision(demo: Demo, round: Entry, entry: Entry, *, delay: timedelt
     demo.add(at(script["taken_in"]) + delay, take_in_application, key, status)
     if "taken_back" in entry:
         demo.add(at(entry["taken_back"]) - timedelta(days=2), prepare_decision, key, entry)
-        demo.add(at(entry["taken_back"]), move_decision, key, decisions.revoke)
+        demo.add(at(entry["taken_back"]), move_decision, key, decisions.revoke_decision)
     if status in UNDECIDED:
         return
     if "mistaken" in entry:
@@ -52,7 +52,7 @@ def schedule_decision(demo: Demo, round: Entry, entry: Entry, *, delay: timedelt
         demo.add(at(script["decided_again"]), prepare_decision, key, entry)
         return
     demo.add(at(script["decided"]) + delay, prepare_decision, key, entry)
-    demo.add(at(script["approved"]) + delay, move_decision, key, decisions.approve)
+    demo.add(at(script["approved"]) + delay, move_decision, key, decisions.approve_decision)
     if status in APPROVED:
         return
     schedule_publication(demo, script, key)
@@ -62,7 +62,7 @@ def schedule_publication(demo: Demo, script: Entry, key: tuple[str, str]) -> Non
     """Add how an applicant heard, and how an offer was answered or left to expire."""
     at, status = demo.calendar.at, script["status"]
     published_at = at(script["published"])
-    demo.add(published_at, move_decision, key, decisions.publish)
+    demo.add(published_at, move_decision, key, decisions.publish_decision)
     if status in {"accepted", "declined"}:
         demo.add(at(script["answered"]), answer_offer, key, script)
     if OUTCOMES[status] is Outcome.OFFER:
@@ -75,8 +75,8 @@ def schedule_mistake(demo: Demo, script: Entry, key: tuple[str, str], *, delay: 
     """Add an offer that went to the wrong applicant, and was taken back with an apology."""
     at = demo.calendar.at
     demo.add(at(script["decided"]) + delay, prepare_decision, key, {**script, "status": "offered"})
-    demo.add(at(script["approved"]) + delay, move_decision, key, decisions.approve)
-    demo.add(at(script["published"]), move_decision, key, decisions.publish)
+    demo.add(at(script["approved"]) + delay, move_decision, key, decisions.approve_decision)
+    demo.add(at(script["published"]), move_decision, key, decisions.publish_decision)
     demo.add(at(script["mistaken"]), take_back_offer, key, script["apology"])
 
 
@@ -102,7 +102,7 @@ def prepare_decision(demo: Demo, key: tuple[str, str], entry: Entry, *, now: dat
         waiting_rank=entry.get("rank"),
     )
     actor = demo.actor(PROGRAMME_MANAGER, now=now)
-    decisions.prepare(demo.applications[key], words, actor=actor, now=now)
+    decisions.prepare_decision(demo.applications[key], words, actor=actor, now=now)
 
 
 def newest_decision(demo: Demo, key: tuple[str, str]) -> ApplicationDecision:
@@ -133,9 +133,9 @@ def answer_offer(demo: Demo, key: tuple[str, str], entry: Entry, *, now: datetim
     """Accept an offer, or turn it down with a word of explanation."""
     offer, actor = offer_of(demo, key), demo.actor(entry["by"], now=now)
     if entry["status"] == "accepted":
-        offers.accept(offer, name=actor.name, actor=actor, now=now)
+        offers.accept_offer(offer, name=actor.name, actor=actor, now=now)
     else:
-        offers.decline(offer, note=entry["answer"], actor=actor, now=now)
+        offers.decline_offer(offer, note=entry["answer"], actor=actor, now=now)
 
 
 def remind_or_lapse(demo: Demo, key: tuple[str, str], *, now: datetime) -> None:
@@ -144,9 +144,9 @@ def remind_or_lapse(demo: Demo, key: tuple[str, str], *, now: datetime) -> None:
     if offer.state is not OfferState.OPEN:
         return
     if now >= offer.expires_at:
-        offers.lapse(offer, actor=PORTAL, now=now)
+        offers.lapse_offer(offer, actor=PORTAL, now=now)
     else:
-        offers.remind(offer, actor=PORTAL, now=now)
+        offers.remind_of_offer(offer, actor=PORTAL, now=now)
 
 
 def offer_of(demo: Demo, key: tuple[str, str]) -> Offer:

@@ -15,6 +15,7 @@ from portal.events.service import (
     notifications,
     registrations,
     reminders,
+    ticket_changes,
     tickets,
     waiting_list,
 )
@@ -117,7 +118,9 @@ def register_people(demo: Demo, key: str, entry: Entry, *, now: datetime) -> Non
         note=entry.get("note", ""),
     )
     actor = demo.actor(entry["by"], now=now)
-    registration_id = registrations.register(demo.events[key], booking, actor=actor, now=now)
+    registration_id = registrations.register_delegates(
+        demo.events[key], booking, actor=actor, now=now
+    )
     for delegate in db.session.get_one(Registration, registration_id).delegates:
         demo.delegates[key, delegate.name] = delegate
 
@@ -129,7 +132,7 @@ def register_guest(demo: Demo, key: str, entry: Entry, *, now: datetime) -> None
         name=entry["name"], email=email, ticket_id=demo.tickets[key, entry["ticket"]]
     )
     guests.send_link(event, guest, language="nb", now=now)
-    guests.confirm(one(UnconfirmedRegistration, email=email), now=now)
+    guests.confirm_guest(one(UnconfirmedRegistration, email=email), now=now)
 
 
 def attendee(
@@ -190,15 +193,20 @@ def expire_offer(
 def move_delegate(
     _demo: Demo, delegate: Delegate, entry: Entry, *, actor: Actor, now: datetime
 ) -> None:
-    """Withdraw, accept, decline or approve."""
-    getattr(delegates, entry["do"])(delegate, actor=actor, now=now)
+    """Accept, approve or withdraw."""
+    action = {
+        "accept": delegates.accept_offer,
+        "approve": delegates.approve_delegate,
+        "withdraw": delegates.withdraw_delegate,
+    }[entry["do"]]
+    action(delegate, actor=actor, now=now)
 
 
 def refuse_delegate(
     _demo: Demo, delegate: Delegate, entry: Entry, *, actor: Actor, now: datetime
 ) -> None:
     """Reject or cancel, with a reason."""
-    action = getattr(delegates, entry["do"])
+    action = delegates.reject_delegate if entry["do"] == "reject" else delegates.cancel_delegate
     action(delegate, reason=entry["reason"], actor=actor, now=now)
 
 
@@ -214,7 +222,7 @@ def substitute_delegate(
         email=email_of(demo, organisation, entry["new"]),
         title=title_of(organisation, entry["new"]),
     )
-    delegates.substitute(delegate, new, actor=actor, now=now)
+    delegates.substitute_delegate(delegate, new, actor=actor, now=now)
 
 
 def change_ticket(
@@ -223,7 +231,7 @@ def change_ticket(
     """Give somebody another ticket."""
     key = next(key for key, row in demo.events.items() if row.id == delegate.event_id)
     ticket = demo.tickets[key, entry["ticket"]]
-    delegates.change_ticket(delegate, ticket, actor=actor, now=now)
+    ticket_changes.change_ticket(delegate, ticket, actor=actor, now=now)
 
 
 STEPS = {

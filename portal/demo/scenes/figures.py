@@ -84,9 +84,11 @@ def report_figures(demo: Demo, key: tuple[str, str], script: Entry, *, now: date
         version=request.version,
     )
     if source:
-        figure_answers.enter(request, answer, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now)
+        figure_answers.enter_figures(
+            request, answer, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now
+        )
     else:
-        figure_answers.answer(request, answer, now=now)
+        figure_answers.answer_request(request, answer, now=now)
 
 
 def accept_figures(demo: Demo, cohort: str, *, now: datetime) -> None:

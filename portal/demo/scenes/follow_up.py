@@ -49,7 +49,7 @@ def plan_session(demo: Demo, cohort: str, script: Entry, *, now: datetime) -> No
         text=script.get("text", ""),
     )
     actor = demo.actor(PROGRAMME_LEAD, now=now)
-    cohort_sessions.plan(demo.cohorts[cohort], words, key=uuid7(), actor=actor, now=now)
+    cohort_sessions.plan_session(demo.cohorts[cohort], words, key=uuid7(), actor=actor, now=now)
 
 
 def save_attendance(demo: Demo, cohort: str, script: Entry, *, now: datetime) -> None:

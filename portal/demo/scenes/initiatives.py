@@ -127,12 +127,12 @@ def request_help(demo: Demo, entry: Entry, *, now: datetime) -> None:
     company = demo.organisations[entry["organisation"]]
     request = RequestedHelp(quantity=entry["quantity"], text=entry["message"])
     actor = demo.actor(entry["person"], now=now)
-    requests.ask(item, company, request, key=uuid7(), actor=actor, now=now)
+    requests.make_request(item, company, request, key=uuid7(), actor=actor, now=now)
 
 
 def send_reminders(_demo: Demo, *, now: datetime) -> None:
     """Write about answers that are late and contracts that end, as the worker does every hour."""
-    reminders.remind(now=now)
+    reminders.send_reminder(now=now)
 
 
 def request_of(entry: Entry) -> HelpRequest:
@@ -151,7 +151,9 @@ def ask_question(demo: Demo, entry: Entry, *, now: datetime) -> None:
 def decline_request(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Say no, and why."""
     _at, reason = entry["no"]
-    requests.decline(request_of(entry), reason, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now)
+    requests.decline_request(
+        request_of(entry), reason, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now
+    )
 
 
 def agree_to_request(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -162,7 +164,7 @@ def agree_to_request(demo: Demo, entry: Entry, *, now: datetime) -> None:
         schemes.enter_rate(EURO, source="Norges Bank", now=now)
         if history_of(request.organisation_id) is None:
             undertakings.confirm_history(request.organisation, actor=actor, now=now)
-    requests.agree(request, quantity, text=text, actor=actor, now=now)
+    requests.agree_to_request(request, quantity, text=text, actor=actor, now=now)
 
 
 def note_registration(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -175,21 +177,23 @@ def note_registration(demo: Demo, entry: Entry, *, now: datetime) -> None:
 
 def withdraw_request(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let the company withdraw its request."""
-    requests.withdraw(request_of(entry), actor=demo.actor(entry["person"], now=now), now=now)
+    requests.withdraw_request(
+        request_of(entry), actor=demo.actor(entry["person"], now=now), now=now
+    )
 
 
 def note_delivery(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Note what the company got."""
     _at, quantity = entry["delivered"]
     actor, day = demo.actor(PROGRAMME_LEAD, now=now), today(now=now)
-    requests.deliver(request_of(entry), quantity, delivered_on=day, actor=actor, now=now)
+    requests.note_delivery(request_of(entry), quantity, delivered_on=day, actor=actor, now=now)
 
 
 def rate_help(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let the company rate the help."""
     _at, rating = entry["rated"]
     actor = demo.actor(entry["person"], now=now)
-    requests.rate(request_of(entry), rating, actor=actor, now=now)
+    requests.rate_delivery(request_of(entry), rating, actor=actor, now=now)
 
 
 #: What becomes of a request, by what the content calls it; each begins with its moment.

@@ -70,7 +70,9 @@ def answer_join_request(demo: Demo, entry: Entry, *, now: datetime) -> None:
 
 def block_person(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let an administrator block somebody's account."""
-    staff_roles.block(demo.person(entry["name"]), actor=demo.actor("admin", now=now), now=now)
+    staff_roles.block_person(
+        demo.person(entry["name"]), actor=demo.actor("admin", now=now), now=now
+    )
 
 
 def invite_colleague(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -83,13 +85,13 @@ def invite_colleague(demo: Demo, entry: Entry, *, now: datetime) -> None:
     )
     organisation = demo.organisations[entry["organisation"]]
     actor = demo.actor(entry["by"], now=now)
-    invitations.invite(organisation, invitee, actor=actor, now=now)
+    invitations.invite_person(organisation, invitee, actor=actor, now=now)
 
 
 def revoke_invitation(demo: Demo, entry: Entry, _locked_hash: str, *, now: datetime) -> None:
     """Let the sender revoke an invitation."""
     row = one(Invitation, email=entry["email"])
-    invitations.revoke(row, actor=demo.actor(entry["by"], now=now), now=now)
+    invitations.revoke_invitation(row, actor=demo.actor(entry["by"], now=now), now=now)
 
 
 def answer_invitation(demo: Demo, entry: Entry, locked_hash: str, *, now: datetime) -> None:
@@ -121,7 +123,7 @@ def send_enquiry(_demo: Demo, entry: Entry, *, now: datetime) -> None:
         message=entry["message"],
         language=entry["language"],
     )
-    enquiries.enquire(enquiry, now=now)
+    enquiries.make_enquiry(enquiry, now=now)
 
 
 def handle_enquiry(demo: Demo, entry: Entry, move: str, *, now: datetime) -> None:

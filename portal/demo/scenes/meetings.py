@@ -9,8 +9,10 @@ from portal.demo.content import Entry, read, text_in_both, title_in_both
 from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.extensions import db
-from portal.governance.meetings.queries import meetings as queries
-from portal.governance.meetings.queries import resolutions as resolution_queries
+from portal.governance.meetings.queries import (
+    meetings as queries,
+    resolutions as resolution_queries,
+)
 from portal.governance.meetings.queries.minutes import attendances
 from portal.governance.meetings.service import (
     attendance,
@@ -75,14 +77,14 @@ def plan_meeting(demo: Demo, entry: Entry, *, now: datetime) -> None:
         place=entry["place"],
     )  # fmt: skip
     body = demo.bodies[entry.get("body", "board")]
-    meeting = meetings.plan(body, facts, key=uuid7(), actor=actor, now=now)
+    meeting = meetings.plan_meeting(body, facts, key=uuid7(), actor=actor, now=now)
     for item in entry["item"]:
         words = items.ItemWords(
             title=title_in_both(item), purpose=AgendaPurpose.of(item["purpose"]),
             text=text_in_both(item, "text"), proposal=text_in_both(item, "proposal"),
         )  # fmt: skip
         paper = demo.uploads.get(f"paper:{item.get('paper')}")
-        items.add(meeting, words, key=uuid7(), paper=paper, actor=actor, now=now)
+        items.add_item(meeting, words, key=uuid7(), paper=paper, actor=actor, now=now)
 
 
 def meeting_of(entry: Entry) -> BodyMeeting:
@@ -100,13 +102,13 @@ def call_meeting(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Call a meeting in time."""
     meeting = meeting_of(entry)
     db.session.expire(meeting, ["items"])
-    meetings.call(meeting, reason="", actor=demo.actor(OFFICE, now=now), now=now)
+    meetings.call_meeting(meeting, reason="", actor=demo.actor(OFFICE, now=now), now=now)
 
 
 def answer_call(demo: Demo, entry: Entry, name: str, *, now: datetime) -> None:
     """Let somebody say whether they come."""
     presence = Presence.COMING if name in entry.get("coming", ()) else Presence.APOLOGIES
-    attendance.answer(meeting_of(entry), presence, actor=demo.actor(name, now=now), now=now)
+    attendance.answer_call(meeting_of(entry), presence, actor=demo.actor(name, now=now), now=now)
 
 
 def record_meeting(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -120,11 +122,11 @@ def record_meeting(demo: Demo, entry: Entry, *, now: datetime) -> None:
         for name in item_entry.get("out", ()):
             attendance.step_out(item, demo.people[name], reason="", actor=actor, now=now)
         text = text_in_both(item_entry, "minutes")
-        minutes.write(item, text, version=item.version, actor=actor, now=now)
+        minutes.write_item_minutes(item, text, version=item.version, actor=actor, now=now)
         if "outcome" in item_entry:
             words, earlier = resolution_words(demo, item_entry), item_entry.get("replaces")
             old = one(Resolution, title=title_in_both(find_item(earlier))) if earlier else None
-            resolutions.resolve(item, words, key=uuid7(), replaces=old, actor=actor, now=now)
+            resolutions.resolve_item(item, words, key=uuid7(), replaces=old, actor=actor, now=now)
 
 
 def resolution_words(demo: Demo, item_entry: Entry) -> resolutions.ResolutionWords:
@@ -141,7 +143,7 @@ def resolution_words(demo: Demo, item_entry: Entry) -> resolutions.ResolutionWor
 
 def send_minutes(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Send the minutes to those who were there."""
-    minutes.send(meeting_of(entry), actor=demo.actor(OFFICE, now=now), now=now)
+    minutes.send_minutes(meeting_of(entry), actor=demo.actor(OFFICE, now=now), now=now)
 
 
 def approve_minutes(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -151,7 +153,7 @@ def approve_minutes(demo: Demo, entry: Entry, *, now: datetime) -> None:
     person_ids = [row.seat.person_id for row in waiting]
     for id in person_ids:
         if names[id] in entry.get("approved_by", names.values()):
-            minutes.approve(meeting, actor=demo.actor(names[id], now=now), now=now)
+            minutes.approve_minutes(meeting, actor=demo.actor(names[id], now=now), now=now)
 
 
 def finish_follow_up(demo: Demo, item: Entry, *, now: datetime) -> None:
@@ -160,7 +162,7 @@ def finish_follow_up(demo: Demo, item: Entry, *, now: datetime) -> None:
     follow_up = resolution_queries.follow_up_of(resolution)
     if follow_up:
         actor = demo.actor(item["owner"], now=now)
-        resolutions.finish(follow_up, note="", actor=actor, now=now)
+        resolutions.finish_follow_up(follow_up, note="", actor=actor, now=now)
 
 
 def propose_in_writing(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -175,12 +177,12 @@ def propose_in_writing(demo: Demo, entry: Entry, *, now: datetime) -> None:
         closes_at=demo.calendar.at(entry["closes"]),
     )
     actor = demo.actor(OFFICE, now=now)
-    procedure = written_procedures.propose(
+    procedure = written_procedures.propose_in_writing(
         demo.bodies["board"], proposal, key=uuid7(), paper=None, actor=actor, now=now
     )
     for choice in (WrittenChoice.YES, WrittenChoice.NO):
         for name in entry[choice.value]:
-            written_procedures.answer(
+            written_procedures.answer_proposal(
                 procedure, choice, comment="", actor=demo.actor(name, now=now), now=now
             )
 
@@ -188,6 +190,6 @@ def propose_in_writing(demo: Demo, entry: Entry, *, now: datetime) -> None:
 def close_procedure(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Count the answers."""
     procedure = one(WrittenProcedure, title=title_in_both(entry))
-    written_procedures.close(
+    written_procedures.close_procedure(
         procedure, replaces_id=None, actor=demo.actor(OFFICE, now=now), now=now
     )

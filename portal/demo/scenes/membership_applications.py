@@ -81,18 +81,18 @@ def require_two_approvers(demo: Demo, entries: list[Entry], *, now: datetime) ->
     kinds = {entry["code"] for entry in entries if entry.get("two_approve")}
     rule = two_person_rule.ByTwo(exclusions=True, applications=False, kinds=kinds)
     row, actor = one(Cluster), demo.actor("admin", now=now)
-    two_person_rule.change(row, rule, actor=actor, now=now)
+    two_person_rule.change_rule(row, rule, actor=actor, now=now)
 
 
 def write_application(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let an organisation begin an application, and send it unless it is left a draft."""
     organisation, actor = demo.organisations[entry["organisation"]], applicant(demo, entry, now=now)
     tier = one(MembershipTier, code=entry["tier"])
-    row = applications.begin(organisation, tier, actor=actor, now=now)
+    row = applications.begin_application(organisation, tier, actor=actor, now=now)
     draft = applications.Draft(tier=tier, why=entry["why"], billing_email=actor.email)
-    applications.write(row, draft, version=row.version, actor=actor, now=now)
+    applications.edit_draft(row, draft, version=row.version, actor=actor, now=now)
     if entry["at"]:
-        applications.submit(row, actor=actor, now=now)
+        applications.submit_application(row, actor=actor, now=now)
 
 
 def applicant(demo: Demo, entry: Entry, *, now: datetime) -> Actor:
@@ -109,13 +109,13 @@ def application(demo: Demo, entry: Entry) -> MembershipApplication:
 def ask_question(demo: Demo, entry: Entry, question: str, *, now: datetime) -> None:
     """Let staff ask something."""
     actor = demo.actor(OFFICE, now=now)
-    application_review.ask(application(demo, entry), question, actor=actor, now=now)
+    application_review.ask_applicants(application(demo, entry), question, actor=actor, now=now)
 
 
 def answer_question(demo: Demo, entry: Entry, text: str, *, now: datetime) -> None:
     """Let the applicants answer."""
     actor = applicant(demo, entry, now=now)
-    applications.answer(application(demo, entry), text, actor=actor, now=now)
+    applications.answer_question(application(demo, entry), text, actor=actor, now=now)
 
 
 def defer_application(demo: Demo, entry: Entry, *details: Any, now: datetime) -> None:
@@ -123,25 +123,27 @@ def defer_application(demo: Demo, entry: Entry, *details: Any, now: datetime) ->
     until, reason = details
     row, day = application(demo, entry), demo.calendar.day(until)
     actor = demo.actor(OFFICE, now=now)
-    application_review.defer(row, day, reason=reason, actor=actor, now=now)
+    application_review.defer_application(row, day, reason=reason, actor=actor, now=now)
 
 
 def approve_application(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let staff make the organisation a member from the day after."""
     row, actor = application(demo, entry), demo.actor(OFFICE, now=now)
-    application_review.approve(row, (now + timedelta(days=1)).date(), actor=actor, now=now)
+    application_review.approve_application(
+        row, (now + timedelta(days=1)).date(), actor=actor, now=now
+    )
 
 
 def decline_application(demo: Demo, entry: Entry, reason: str, *, now: datetime) -> None:
     """Let staff say no."""
     actor = demo.actor(OFFICE, now=now)
-    application_review.decline(application(demo, entry), reason, actor=actor, now=now)
+    application_review.decline_application(application(demo, entry), reason, actor=actor, now=now)
 
 
 def withdraw_application(demo: Demo, entry: Entry, reason: str, *, now: datetime) -> None:
     """Let the applicants withdraw."""
     actor = applicant(demo, entry, now=now)
-    applications.withdraw(application(demo, entry), reason, actor=actor, now=now)
+    applications.withdraw_application(application(demo, entry), reason, actor=actor, now=now)
 
 
 STEPS: dict[str, Step] = {

@@ -141,7 +141,7 @@ def request_tier(demo: Demo, entry: Entry, details: list[str], *, now: datetime)
 def give_notice(demo: Demo, entry: Entry, reason: str, *, now: datetime) -> None:
     """Let an administrator give notice."""
     actor = demo.actor(first_person(entry["key"]), now=now)
-    resignations.resign(membership(demo, entry["key"]), reason, actor=actor, now=now)
+    resignations.give_notice(membership(demo, entry["key"]), reason, actor=actor, now=now)
 
 
 def propose_exclusion(demo: Demo, entry: Entry, details: tuple[str, int], *, now: datetime) -> None:
@@ -149,13 +149,13 @@ def propose_exclusion(demo: Demo, entry: Entry, details: tuple[str, int], *, now
     reason, day = details
     actor, from_on = demo.actor(OFFICE, now=now), demo.calendar.day(day)
     row = membership(demo, entry["key"])
-    exclusions.exclude(row, reason, from_on=from_on, actor=actor, now=now)
+    exclusions.exclude_member(row, reason, from_on=from_on, actor=actor, now=now)
 
 
 def decide_exclusion(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let a second person decide it."""
     row = one(Exclusion, membership_id=membership(demo, entry["key"]).id)
-    exclusions.decide(row, actor=demo.actor("app", now=now), now=now)
+    exclusions.decide_exclusion(row, actor=demo.actor("app", now=now), now=now)
 
 
 def restart_membership(demo: Demo, entry: Entry, day: int, *, now: datetime) -> None:
@@ -169,8 +169,8 @@ def restart_membership(demo: Demo, entry: Entry, day: int, *, now: datetime) -> 
 def prepare_renewals(demo: Demo, *, now: datetime) -> None:
     """Let a run of renewals wait for somebody to start it; the changes until now are noted."""
     actor, day = demo.actor(OFFICE, now=now), demo.calendar.day
-    run = renewals.begin(day(1), day(AHEAD), tier=None, actor=actor, now=now)
+    run = renewals.begin_run(day(1), day(AHEAD), tier=None, actor=actor, now=now)
     db.session.flush()
-    while renewals.gather(run.id, now=now):
+    while renewals.gather_members(run.id, now=now):
         pass
     status_changes.mark_announced(demo.calendar.today)

@@ -43,7 +43,7 @@ def invite_mentor(demo: Demo, entry: Entry, password_hash: str, *, now: datetime
     if "email" in entry:
         open_account(demo, entry, password_hash, now=now)
     invitee = InvitedPerson(email=demo.person(entry["name"]).email)
-    mentors.invite(invitee, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now)
+    mentors.invite_mentor(invitee, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now)
 
 
 def mentor_of(demo: Demo, name: str) -> Mentor:
@@ -60,7 +60,7 @@ def accept_invitation(demo: Demo, entry: Entry, *, now: datetime) -> None:
         skills=[Service.of(skill) for skill in entry["skills"]],
     )
     actor = demo.actor(entry["name"], now=now)
-    mentors.accept(mentor_of(demo, entry["name"]), profile, actor=actor, now=now)
+    mentors.accept_invitation(mentor_of(demo, entry["name"]), profile, actor=actor, now=now)
 
 
 def open_hours(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -81,7 +81,9 @@ def agree_mentoring(demo: Demo, pair: Entry, *, now: datetime) -> None:
     place = participation(demo, (pair["cohort"], pair["organisation"]))
     terms = mentorings.Terms(goal=pair["goal"], hours=pair["hours"])
     mentor = mentor_of(demo, pair["mentor"])
-    mentorings.agree(place, mentor.id, terms, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now)
+    mentorings.begin_mentoring(
+        place, mentor.id, terms, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now
+    )
 
 
 def plan_session(demo: Demo, pair: Entry, session: Entry, *, now: datetime) -> None:
@@ -94,7 +96,9 @@ def plan_session(demo: Demo, pair: Entry, session: Entry, *, now: datetime) -> N
         starts_at=demo.calendar.at(session["at"]), minutes=session["minutes"],
         place=read("mentors")["place"], topic=session["topic"],
     )  # fmt: skip
-    mentor_sessions.plan(mentoring, when, actor=demo.actor(pair["mentor"], now=now), now=now)
+    mentor_sessions.plan_session(
+        mentoring, when, actor=demo.actor(pair["mentor"], now=now), now=now
+    )
 
 
 def session_at(demo: Demo, pair: Entry, session: Entry) -> MentorSession:
@@ -109,7 +113,7 @@ def report_session(demo: Demo, pair: Entry, session: Entry, *, now: datetime) ->
     notes = mentor_reports.Notes(
         notes=session["notes"], agreed=session["agreed_on"], staff_notes=session["staff_notes"]
     )
-    mentor_reports.report(row, absent_side(session), notes, actor=actor, now=now)
+    mentor_reports.report_session(row, absent_side(session), notes, actor=actor, now=now)
 
 
 def absent_side(session: Entry) -> SessionSide | None:
@@ -121,7 +125,7 @@ def confirm_session(demo: Demo, pair: Entry, session: Entry, *, now: datetime) -
     """Let the company confirm a session, unless somebody was absent or a next step was agreed."""
     if absent_side(session) is None and not session["agreed_on"]:
         row, actor = session_at(demo, pair, session), demo.actor(pair["contact"], now=now)
-        mentor_reports.report(row, None, actor=actor, now=now)
+        mentor_reports.report_session(row, None, actor=actor, now=now)
 
 
 def book_hour(demo: Demo, booking: Entry, *, now: datetime) -> None:
@@ -131,4 +135,4 @@ def book_hour(demo: Demo, booking: Entry, *, now: datetime) -> None:
     hour = db.session.scalars(free.order_by(MentorSession.starts_at).limit(1)).one()
     place = participation(demo, (booking["cohort"], booking["organisation"]))
     actor = demo.actor(booking["by"], now=now)
-    mentor_sessions.book(hour, place.id, topic=booking["topic"], actor=actor, now=now)
+    mentor_sessions.book_session(hour, place.id, topic=booking["topic"], actor=actor, now=now)

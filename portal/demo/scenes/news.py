@@ -6,8 +6,7 @@ from datetime import datetime
 from portal.demo.content import Entry, articles
 from portal.demo.steps import Demo, Step, one
 from portal.models import Actor, Audience, MembershipTier
-from portal.news.service import articles as article_service
-from portal.news.service import proposals, publication
+from portal.news.service import articles as article_service, proposals, publication
 from portal.news.service.articles import Details, Text
 
 #: Who looks after the news.
@@ -42,7 +41,7 @@ def make_article(demo: Demo, entry: Entry, *, now: datetime) -> None:
 
 def propose_article(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let a member propose news about themselves."""
-    row = proposals.propose(
+    row = proposals.propose_news(
         demo.organisations[entry["proposed_for"]],
         text_of(demo, entry),
         language=entry["language"],
@@ -90,20 +89,20 @@ def take_up_proposal(demo: Demo, entry: Entry, *, now: datetime) -> None:
 def decline_proposal(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let the editor say why a proposal becomes no article."""
     row, actor = demo.articles[entry["key"]], demo.actor(EDITOR, now=now)
-    proposals.decline(row, entry["answer"], actor=actor, now=now)
+    proposals.decline_proposal(row, entry["answer"], actor=actor, now=now)
 
 
 def withdraw_proposal(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let the member withdraw a proposal."""
     row, actor = demo.articles[entry["key"]], demo.actor(entry["by"], now=now)
-    proposals.withdraw(row, actor=actor, now=now)
+    proposals.withdraw_proposal(row, actor=actor, now=now)
 
 
 def publish_article(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let readers see an article, at once or from a later moment on."""
     at = demo.calendar.at(entry["out"]) if "out" in entry else None
     row, actor = demo.articles[entry["key"]], demo.actor(EDITOR, now=now)
-    publication.publish(row, at=at, zone=demo.calendar.zone, actor=actor, now=now)
+    publication.publish_article(row, at=at, zone=demo.calendar.zone, actor=actor, now=now)
 
 
 def edit_article(demo: Demo, entry: Entry, edit: Entry, *, now: datetime) -> None:
@@ -127,7 +126,7 @@ STEPS = {
     "taken_up": take_up_proposal,
     "declined": decline_proposal,
     "withdrawn": withdraw_proposal,
-    "submitted": editor_step(publication.submit),
+    "submitted": editor_step(publication.submit_article),
     "published": publish_article,
-    "archived": editor_step(publication.archive),
+    "archived": editor_step(publication.archive_article),
 }

@@ -8,8 +8,10 @@ from portal.demo.scenes.cluster import open_account
 from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.members.memberships.service import memberships
-from portal.members.organisations.service import affiliations
-from portal.members.organisations.service import organisations as organisations_service
+from portal.members.organisations.service import (
+    affiliations,
+    organisations as organisations_service,
+)
 from portal.models import (
     Affiliation,
     AffiliationRole,
@@ -81,7 +83,7 @@ def add_organisation(
         person = open_account(demo, person_of(entry, name, language), locked_hash, now=now)
         actor = demo.actor(first.name, now=now)
         role = AffiliationRole.of(role)
-        affiliations.affiliate(person, row, role=role, title=title, actor=actor, now=now)
+        affiliations.affiliate_person(person, row, role=role, title=title, actor=actor, now=now)
 
 
 def person_of(entry: Entry, name: str, language: str) -> Entry:
@@ -151,7 +153,9 @@ def facts_of(entry: Entry) -> organisations_service.Facts:
 def confirm_organisation(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let staff confirm an organisation."""
     actor = demo.actor(OFFICE, now=now)
-    organisations_service.confirm(demo.organisations[entry["key"]], actor=actor, now=now)
+    organisations_service.confirm_organisation(
+        demo.organisations[entry["key"]], actor=actor, now=now
+    )
 
 
 def add_guest(demo: Demo, guest: Entry, password_hash: str, *, now: datetime) -> None:
@@ -161,7 +165,7 @@ def add_guest(demo: Demo, guest: Entry, password_hash: str, *, now: datetime) ->
         row = demo.organisations[key]
         actor = demo.actor(first_person(key), now=now)
         role = AffiliationRole.of(role)
-        affiliations.affiliate(person, row, role=role, title=title, actor=actor, now=now)
+        affiliations.affiliate_person(person, row, role=role, title=title, actor=actor, now=now)
 
 
 def schedule_membership(demo: Demo, entry: Entry) -> None:
@@ -208,14 +212,16 @@ def renew_membership(demo: Demo, entry: Entry, span: tuple[int, int], *, now: da
     from_on, to_on = map(demo.calendar.day, span)
     tier = one(MembershipTier, code=entry["membership"]["tier"])
     row, actor = membership(demo, entry["key"]), demo.actor(OFFICE, now=now)
-    memberships.renew(row, tier, from_on=from_on, to_on=to_on, actor=actor, now=now)
+    memberships.renew_membership(row, tier, from_on=from_on, to_on=to_on, actor=actor, now=now)
 
 
 def suspend_membership(demo: Demo, entry: Entry, suspension: list[int], *, now: datetime) -> None:
     """Suspend a membership."""
     from_on, to_on = map(demo.calendar.day, suspension)
     actor = demo.actor(OFFICE, now=now)
-    memberships.suspend(membership(demo, entry["key"]), from_on, to_on=to_on, actor=actor, now=now)
+    memberships.suspend_membership(
+        membership(demo, entry["key"]), from_on, to_on=to_on, actor=actor, now=now
+    )
 
 
 def end_membership(demo: Demo, entry: Entry, end: list[object], *, now: datetime) -> None:

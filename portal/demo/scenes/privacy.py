@@ -5,8 +5,7 @@ from datetime import datetime
 from portal.demo.content import Entry, organisations, read
 from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
-from portal.members.organisations.service import domains as domains_service
-from portal.members.organisations.service import people_visibility
+from portal.members.organisations.service import domains as domains_service, people_visibility
 from portal.members.privacy import service
 from portal.models import Field, PrivacyKind, PrivacyRequest, Reach
 
@@ -32,7 +31,7 @@ def schedule(demo: Demo) -> None:
 def choose_visibility(demo: Demo, entry: Entry, person: str, *, now: datetime) -> None:
     """Let somebody choose who sees what of them."""
     reaches = {field: Reach.of(entry[field.value]) for field in Field}
-    people_visibility.choose(reaches, actor=demo.actor(person, now=now), now=now)
+    people_visibility.choose_visibility(reaches, actor=demo.actor(person, now=now), now=now)
 
 
 def add_domain(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -51,4 +50,4 @@ def send_request(demo: Demo, entry: Entry, *, now: datetime) -> None:
 def check_identity(demo: Demo, entry: Entry, method: str, *, now: datetime) -> None:
     """Let staff check the requester's identity."""
     row = one(PrivacyRequest, person_id=demo.people[entry["person"]])
-    service.check(row, method, actor=demo.actor(OFFICE, now=now), now=now)
+    service.check_identity(row, method, actor=demo.actor(OFFICE, now=now), now=now)

@@ -40,9 +40,9 @@ def hand_over_report(demo: Demo, script: Entry, *, now: datetime) -> None:
     """Make the report as the worker would, and hand it over."""
     programme, actor = demo.programmes[script["programme"]], demo.actor(PROGRAMME_LEAD, now=now)
     first, last = demo.calendar.day(script["from"]), demo.calendar.day(script["to"])
-    report = funder_reports.begin(programme, first, last, actor=actor, now=now)
+    report = funder_reports.begin_report(programme, first, last, actor=actor, now=now)
     for number in range(funder_reports.STEPS - 1):
         funder_reports.make_step(report.id, number, now=now)
-    funder_reports.finish(report.id, now=now)
+    funder_reports.finish_report(report.id, now=now)
     db.session.flush()  # handing over locks the row and reads it again
     funder_reports.hand_over(report, comment=script["comment"], actor=actor, now=now)

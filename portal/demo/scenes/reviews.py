@@ -13,9 +13,15 @@ from portal.platform.invitees import InvitedPerson
 from portal.programmes.queries import assignment as pools
 from portal.programmes.queries.reviews import REMINDERS
 from portal.programmes.queries.stages import stages
-from portal.programmes.rules.assignment import propose
-from portal.programmes.service import assignment, conflicts, reviewers, reviews, rubric
-from portal.programmes.service import stages as stage_service
+from portal.programmes.rules.assignment import propose_assignment
+from portal.programmes.service import (
+    assignment,
+    conflicts,
+    reviewers,
+    reviews,
+    rubric,
+    stages as stage_service,
+)
 
 
 def schedule(demo: Demo) -> None:
@@ -63,7 +69,7 @@ def invite_reviewer(demo: Demo, script: Entry, entry: Entry, *, now: datetime) -
     """Invite somebody as a reviewer."""
     person, actor = demo.person(entry["name"]), demo.actor(PROGRAMME_MANAGER, now=now)
     invitee = InvitedPerson(email=person.email)
-    reviewers.invite(first_stage(demo, script), invitee, actor=actor, now=now)
+    reviewers.invite_reviewer(first_stage(demo, script), invitee, actor=actor, now=now)
 
 
 def reviewer_of(demo: Demo, entry: Entry) -> Reviewer:
@@ -79,14 +85,14 @@ def accept_invitation(demo: Demo, entry: Entry, *, now: datetime) -> None:
         ties=entry.get("ties", ()),
     )
     actor = demo.actor(entry["name"], now=now)
-    reviewers.accept(reviewer_of(demo, entry), commitment, actor=actor, now=now)
+    reviewers.accept_invitation(reviewer_of(demo, entry), commitment, actor=actor, now=now)
 
 
 def assign_reviews(demo: Demo, script: Entry, *, now: datetime) -> None:
     """Assign applications to reviewers as the portal proposes."""
     stage = first_stage(demo, script)
     pool = pools.pool(stage)
-    fingerprint = assignment.fingerprint(propose(pool.readers, pool.needs))
+    fingerprint = assignment.fingerprint(propose_assignment(pool.readers, pool.needs))
     assignment.share_out(
         stage, seen=fingerprint, actor=demo.actor(PROGRAMME_MANAGER, now=now), now=now
     )
@@ -95,7 +101,7 @@ def assign_reviews(demo: Demo, script: Entry, *, now: datetime) -> None:
 def remind_reviewers(demo: Demo, script: Entry, *, now: datetime) -> None:
     """Let the portal remind those who have not read everything."""
     for entry in script["reviewer"]:
-        assignment.remind(reviewer_of(demo, entry), now=now)
+        assignment.remind_reviewer(reviewer_of(demo, entry), now=now)
 
 
 def write_review(demo: Demo, entry: Entry, number: int, *, now: datetime) -> None:
@@ -103,7 +109,7 @@ def write_review(demo: Demo, entry: Entry, number: int, *, now: datetime) -> Non
     own_reviews = select(Review).where(Review.reviewer_id == reviewer_of(demo, entry).id)
     row = db.session.scalars(own_reviews.order_by(Review.id)).all()[number]
     actor = demo.actor(entry["name"], now=now)
-    conflicts.answer(row, None, actor=actor, now=now)
+    conflicts.declare_ties(row, None, actor=actor, now=now)
     db.session.flush()
     values, feedback = entry["reviews"][number]
     scores = {

@@ -84,7 +84,7 @@ def draft_consultation(demo: Demo, entry: Entry, *, now: datetime) -> None:
         question_terms = consultations.QuestionTerms(position=position, **words)
         consultations.add_question(consultation, question_terms, actor=actor, now=now)
     db.session.expire(consultation)
-    consultations.publish(consultation, actor=actor, now=now)
+    consultations.publish_consultation(consultation, actor=actor, now=now)
 
 
 def consultation_of(entry: Entry) -> Consultation:
@@ -97,7 +97,7 @@ def invite_voices(demo: Demo, entry: Entry, *, now: datetime) -> None:
     consultation = consultation_of(entry)
     responses.add_responses(consultation, now=now)
     for response in voices(consultation):
-        responses.invite(response, now=now)
+        responses.invite_respondent(response, now=now)
 
 
 def voices(consultation: Consultation) -> list[ConsultationResponse]:
@@ -126,7 +126,7 @@ def answer_consultation(demo: Demo, entry: Entry, answers: Entry, *, now: dateti
         named=answers.get("named", False),
     )
     actor = demo.actor(first_person(key), now=now)
-    responses.answer(response, reply, version=response.version, actor=actor, now=now)
+    responses.save_response(response, reply, version=response.version, actor=actor, now=now)
 
 
 def answer_thoughts(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -205,14 +205,14 @@ def propose_strategy(demo: Demo, plan: Entry, *, now: datetime) -> None:
     """Let members read the draft."""
     strategy = strategy_of(plan)
     db.session.expire(strategy)
-    strategies.propose(strategy, actor=demo.actor(OFFICE, now=now), now=now)
+    strategies.propose_strategy(strategy, actor=demo.actor(OFFICE, now=now), now=now)
 
 
 def adopt_strategy(demo: Demo, plan: Entry, *, now: datetime) -> None:
     """Enter that the board adopted it at its meeting."""
     resolution = one(Resolution, title=title_in_both(find_item(plan["item"])))
     actor = demo.actor(OFFICE, now=now)
-    strategies.adopt(strategy_of(plan), resolution, actor=actor, now=now)
+    strategies.adopt_strategy(strategy_of(plan), resolution, actor=actor, now=now)
 
 
 def update_action(demo: Demo, action: Entry, reading: list[Any], *, now: datetime) -> None:

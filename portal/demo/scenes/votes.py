@@ -5,8 +5,7 @@ from datetime import datetime, timedelta
 from portal.demo.content import Entry, first_person, read, texts
 from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
-from portal.governance.votes.queries import ballots as queries
-from portal.governance.votes.queries import electorate
+from portal.governance.votes.queries import ballots as queries, electorate
 from portal.governance.votes.service import ballots, candidates, deputies, letters, results, votes
 from portal.members.memberships.service import terms as terms_service
 from portal.models import Ballot, BallotMajority, ResignationTakes, VotesCounted
@@ -65,7 +64,7 @@ def prepare_vote(demo: Demo, entry: Entry, *, now: datetime) -> None:
         seats=entry.get("seats", 1),
         seats_body_id=demo.bodies[entry["elected_to"]].id if "elected_to" in entry else None,
     )
-    ballots.prepare(terms, actor=demo.actor(OFFICE, now=now), now=now)
+    ballots.prepare_ballot(terms, actor=demo.actor(OFFICE, now=now), now=now)
 
 
 def ballot_of(entry: Entry) -> Ballot:
@@ -88,7 +87,7 @@ def add_candidate(demo: Demo, entry: Entry, candidate: list[str], *, now: dateti
 
 def announce_vote(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Tell members of a vote."""
-    ballots.schedule(ballot_of(entry), actor=demo.actor(OFFICE, now=now), now=now)
+    ballots.schedule_ballot(ballot_of(entry), actor=demo.actor(OFFICE, now=now), now=now)
 
 
 def open_vote(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -109,7 +108,7 @@ def cast_vote(demo: Demo, entry: Entry, voter: tuple[str, str], *, now: datetime
         for option in ballot.options
         if choice == (option.person.name if option.person else option.answer)
     ]
-    votes.cast(right, option_ids, actor=actor, now=now)
+    votes.cast_votes(right, option_ids, actor=actor, now=now)
 
 
 def name_deputy(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -123,4 +122,4 @@ def name_deputy(demo: Demo, entry: Entry, *, now: datetime) -> None:
 def certify_vote(demo: Demo, entry: Entry, person: str, *, now: datetime) -> None:
     """Let one of the two certify the protocol."""
     actor = demo.actor(person, now=now)
-    results.certify(queries.ballot(ballot_of(entry).id, actor=actor), actor=actor, now=now)
+    results.certify_protocol(queries.ballot(ballot_of(entry).id, actor=actor), actor=actor, now=now)

@@ -5,8 +5,7 @@ from typing import Self
 from uuid import UUID
 
 from flask import request
-from flask_babel import gettext
-from flask_babel import lazy_gettext as _
+from flask_babel import gettext, lazy_gettext as _
 from wtforms import (
     BooleanField,
     Field,

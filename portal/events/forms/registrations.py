@@ -11,8 +11,7 @@ from typing import Any, Self
 from uuid import UUID
 
 from flask import request
-from flask_babel import gettext
-from flask_babel import lazy_gettext as _
+from flask_babel import gettext, lazy_gettext as _
 from wtforms import BooleanField, Field, HiddenField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, Length, Optional, Regexp

@@ -9,9 +9,9 @@ from portal.events.mails.letters import (
     OPEN_EVENT,
     WHY,
     LetterTemplate,
-    about,
     entry_for,
     name_contact,
+    placeholders,
     reader,
     stayed_behind,
     to_both,
@@ -122,7 +122,7 @@ def offer_ends(delegate: Delegate) -> list[Letter]:
 def starts_soon(delegate: Delegate) -> list[Letter]:
     """Remind somebody with a place of when and where the event is."""
     words = LetterTemplate(N_("On %(starts)s: “%(event)s”"), (WHERE, OTHERWISE, ASK))
-    values = about(delegate, contact=name_contact(delegate.event))
+    values = placeholders(delegate, contact=name_contact(delegate.event))
     return to_holder(delegate, words, values=values)
 
 
@@ -204,7 +204,7 @@ def replacement_letters(delegate: Delegate) -> list[Letter]:
         N_("A colleague comes to “%(event)s” in your place"),
         (N_("Your place at “%(event)s” was given to a colleague. You need do nothing."),),
     )
-    values, entry = about(delegate), entry_for(delegate)
+    values, entry = placeholders(delegate), entry_for(delegate)
     letter = Letter(
         **reader(delegate),
         subject=Sentence(words.subject, values),
@@ -222,7 +222,7 @@ def substitute_letters(delegate: Delegate) -> list[Letter]:
     if delegate.organisation is None or delegate.organisation.confirmed_at is None:
         opening = N_("The place of somebody else was given to you.")
     words = replace(OWN[DelegateState.CONFIRMED], paragraphs=(opening, WHERE, FOLLOWS, OTHERWISE))
-    return [to_delegate(delegate, words, values=about(delegate))]
+    return [to_delegate(delegate, words, values=placeholders(delegate))]
 
 
 def ask_representative(
@@ -322,7 +322,7 @@ def event_moved(delegate: Delegate) -> list[Letter]:
         with_entry=delegate.state is DelegateState.CONFIRMED,
     )  # fmt: skip
     reason = event.quote_reason(event.move_reason)
-    values = about(delegate, before=before, reason=reason, contact=name_contact(event))
+    values = placeholders(delegate, before=before, reason=reason, contact=name_contact(event))
     return to_holder(delegate, words, values=values)
 
 
@@ -350,13 +350,13 @@ def event_cancelled(delegate: Delegate) -> list[Letter]:
         ),
         with_entry=True,
     )  # fmt: skip
-    values = about(delegate, contact=name_contact(delegate.event))
+    values = placeholders(delegate, contact=name_contact(delegate.event))
     return to_holder(delegate, words, values=values)
 
 
 def message(delegate: Delegate, *, subject: str, text: str, writer: Actor) -> Letter:
     """Pass on what staff write to delegates."""
-    letter = to_delegate(delegate, LetterTemplate("", ()), values=about(delegate))
+    letter = to_delegate(delegate, LetterTemplate("", ()), values=placeholders(delegate))
     return replace(
         letter, subject=Sentence(SAID, {"said": subject}), prose=text, written_by_id=writer.id
     )

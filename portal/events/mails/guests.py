@@ -5,10 +5,10 @@ from dataclasses import replace
 from portal.core.wording import N_, InZone, Sentence
 from portal.events.mails.letters import (
     LetterTemplate,
-    about,
     about_event,
     name_contact,
     own_link,
+    placeholders,
     reader,
     to_delegate,
 )
@@ -62,13 +62,13 @@ def registered_already(delegate: Delegate) -> Letter:
             OTHERWISE,
         ),
     )
-    values = about(delegate, contact=name_contact(delegate.event))
+    values = placeholders(delegate, contact=name_contact(delegate.event))
     return replace(to_delegate(delegate, words, values=values), urgent=True)
 
 
 def place_left_behind(delegate: Delegate) -> Letter:
     """Tell somebody that their address is still on a place of the organisation that they left."""
-    values = about(delegate, contact=name_contact(delegate.event))
+    values = placeholders(delegate, contact=name_contact(delegate.event))
     text = N_(
         "Your address still stands on a place that stayed with the organisation that you have left."
         " Write to %(contact)s. Once that place is passed on or withdrawn, you can register."

@@ -71,7 +71,7 @@ def about_event(event: Event) -> dict[str, object]:
     }
 
 
-def about(delegate: Delegate, **more: object) -> dict[str, object]:
+def placeholders(delegate: Delegate, **more: object) -> dict[str, object]:
     """Return what letters say of a delegate."""
     values, by = about_event(delegate.event), delegate.registration.registered_by
     values |= {
@@ -194,7 +194,7 @@ def to_representative(
     delegate: Delegate, person: Person, words: LetterTemplate, **more: object
 ) -> Letter:
     """Write of a place to somebody who binds the organisation that has it."""
-    values = about(delegate, **more)
+    values = placeholders(delegate, **more)
     button = (OPEN, mail.link(f"/events/delegates/{delegate.id}"))
     if stayed_behind(delegate):
         button = (OPEN_EVENT, mail.link(f"/events/{delegate.event.slug}"))
@@ -211,7 +211,7 @@ def to_both(
     delegate: Delegate, own: LetterTemplate, other: LetterTemplate, **more: object
 ) -> list[Letter]:
     """Write to the delegate, and of the delegate to whoever registered them."""
-    values = about(delegate, **more)
+    values = placeholders(delegate, **more)
     return [
         *to_holder(delegate, own, values=values),
         *to_coordinator(delegate, other, values=values),

@@ -7,9 +7,9 @@ from portal.events.mails.letters import (
     COORDINATES,
     OPEN,
     LetterTemplate,
-    about,
     about_event,
     is_held_by,
+    placeholders,
     to_delegate,
 )
 from portal.events.queries.delegates import is_blocked
@@ -68,7 +68,7 @@ def registration_letters(registration: Registration, *, again: bool = False) -> 
     """
     coordinator = registration.registered_by
     letters = [
-        first(delegate, again=again)
+        first_letter(delegate, again=again)
         for delegate in registration.delegates
         if OWN[delegate.state].with_entry or not is_blocked(delegate)
     ]
@@ -85,7 +85,7 @@ def was_registered_by_another(delegate: Delegate) -> bool:
     return coordinator is not None and not is_held_by(delegate, coordinator)
 
 
-def first(delegate: Delegate, *, again: bool = False) -> Letter:
+def first_letter(delegate: Delegate, *, again: bool = False) -> Letter:
     """Tell a delegate that they are registered, and by whom if it was somebody else.
 
     Of an organisation that nobody confirmed no name goes along: it could be an advertisement.
@@ -98,7 +98,7 @@ def first(delegate: Delegate, *, again: bool = False) -> Letter:
         by = REGISTERED_YOU if is_confirmed else SOMEBODY_REGISTERED_YOU
         words = replace(words, paragraphs=(by, *words.paragraphs))
     words = replace(words, paragraphs=(*words.paragraphs, *describe_price(delegate)))
-    return to_delegate(delegate, words, values=about(delegate))
+    return to_delegate(delegate, words, values=placeholders(delegate))
 
 
 def describe_price(delegate: Delegate) -> tuple[str, ...]:

@@ -28,8 +28,8 @@ def event_data(
         "name": language.localized_text(event, "title"),
         "description": language.localized_text(event, "standfirst"),
         "inLanguage": language.current(),
-        "startDate": local(event.starts_at, event.zone),
-        "endDate": local(event.ends_at, event.zone),
+        "startDate": local_timestamp(event.starts_at, event.zone),
+        "endDate": local_timestamp(event.ends_at, event.zone),
         **status(event),
         "eventAttendanceMode": f"{SCHEMA}OfflineEventAttendanceMode",
         "location": location(event),
@@ -46,7 +46,7 @@ def event_data(
     return data
 
 
-def local(moment: datetime, zone: str) -> str:
+def local_timestamp(moment: datetime, zone: str) -> str:
     """Write a moment with the UTC offset of its time zone."""
     return str(moment.astimezone(ZoneInfo(zone)).isoformat(timespec="seconds"))
 
@@ -56,7 +56,7 @@ def status(event: Event) -> dict[str, str]:
     if event.state is EventState.CANCELLED:
         return {"eventStatus": f"{SCHEMA}EventCancelled"}
     if event.previous_starts_at and event.previous_starts_at != event.starts_at:
-        before = local(event.previous_starts_at, event.previous_zone or event.zone)
+        before = local_timestamp(event.previous_starts_at, event.previous_zone or event.zone)
         return {"eventStatus": f"{SCHEMA}EventRescheduled", "previousStartDate": before}
     return {"eventStatus": f"{SCHEMA}EventScheduled"}
 
@@ -86,6 +86,6 @@ def offer_data(
         "price": str(Decimal(ticket.price_ore or 0) / 100),
         "priceCurrency": ticket.currency,
         "availability": SCHEMA + (available or "SoldOut"),
-        "validFrom": local(event.registration_opens_at, event.zone),
-        "availabilityEnds": local(event.registration_closes_at, event.zone),
+        "validFrom": local_timestamp(event.registration_opens_at, event.zone),
+        "availabilityEnds": local_timestamp(event.registration_closes_at, event.zone),
     }

@@ -2,8 +2,7 @@
 
 from collections.abc import Iterable
 
-from flask_babel import gettext as _
-from flask_babel import ngettext
+from flask_babel import gettext as _, ngettext
 
 from portal.core.alphabet import name_key
 from portal.events.queries.tickets import MOST_WAITING, Availability

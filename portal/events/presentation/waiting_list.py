@@ -63,10 +63,10 @@ def describe_state(delegate: Delegate, *, ahead: int, now: datetime) -> str:
         reason = _("Others have waited longer for the same places.")
     else:
         reason = ""
-    return " ".join(part for part in (position, reason, offers(event, now=now)) if part)
+    return " ".join(part for part in (position, reason, offers_text(event, now=now)) if part)
 
 
-def offers(event: Event, *, now: datetime) -> str:
+def offers_text(event: Event, *, now: datetime) -> str:
     """Say until when free places are offered, or that it is done by hand."""
     if not rules.promotes_automatically(event, now=now):
         return str(_("The event team offers free places by hand."))

@@ -177,7 +177,7 @@ def coordinators_to_notify(event: Event, change: str, rule: str, *, most: int) -
     return db.session.scalars(query.order_by(Person.id).limit(most)).all()
 
 
-def coordinators(event: Event) -> Sequence[Person]:
+def active_coordinators(event: Event) -> Sequence[Person]:
     """Return those who registered somebody else who still comes or waits."""
     query = select(Person).where(Person.id.in_(registered_others(event, "moved")))
     return db.session.scalars(query.order_by(Person.id)).all()

@@ -6,7 +6,6 @@ from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import func, select
-from uuid_utils.compat import uuid7
 
 from portal.core.addresses import email_address
 from portal.core.errors import Clash, Mistake, NotAllowed, Refused
@@ -22,7 +21,6 @@ from portal.events.queries.delegates import (
     owners_of,
     registered_addresses,
 )
-from portal.events.queries.eligibility import active_by_ticket, withheld_tickets
 from portal.events.service import capacity, place_aid, registrations
 from portal.events.service.delegate_history import add_change, make_step, record_action
 from portal.events.service.notifications import people_for_vacancy
@@ -40,7 +38,6 @@ from portal.models import (
     FormerDelegate,
     PersonState,
     Registration,
-    TicketType,
 )
 from portal.platform import mail
 from portal.platform.mail import Letter
@@ -51,11 +48,7 @@ TOO_LATE = Sentence(N_("This offer has ended, and the place is held no longer.")
 ONLY_CONFIRMED = Sentence(N_("Only a confirmed place can be given to a colleague."))
 OTHER_HOLDER = Sentence(N_("The place was given to somebody else since you opened this page."))
 HAS_ENDED = Sentence(N_("This registration has ended. It stays as it was."))
-NOT_NOW = Sentence(N_("The ticket can be changed of a confirmed place and of a request."))
-ASK_THE_TEAM = Sentence(N_("The event team decides who gets this ticket. Ask them to change it."))
 OTHER_TICKET = Sentence(N_("The ticket was changed since you opened this page. Look at it again."))
-SAME_TICKET = Sentence(N_("This is the ticket already. Choose another."))
-FULL = Sentence(N_("This ticket is full, or others wait for it. You keep the ticket you have."))
 HAS_LEFT = Sentence(N_("They have left the organisation. It can register somebody anew."))
 NONE_APPROVED = N_("Nobody was approved, because %(name)s could not be. %(reason)s")
 AFTER_OTHERS = N_("If %(names)s had been approved: %(reason)s")
@@ -84,7 +77,7 @@ def lock_event_of(delegate: Delegate) -> Event:
     return event
 
 
-def approve(
+def approve_delegate(
     delegate: Delegate, *, seen_ticket: str | None = None, actor: Actor, now: datetime
 ) -> None:
     """Let somebody come: into a place when there is one and nobody waits, else onto the list."""
@@ -117,7 +110,7 @@ def approve_all(
     for at, delegate in enumerate(in_order):
         try:
             seen = seen_tickets.get(delegate.id) if seen_tickets else None
-            approve(delegate, seen_ticket=seen, actor=actor, now=now)
+            approve_delegate(delegate, seen_ticket=seen, actor=actor, now=now)
         except Refused as refusal:
             reason = refusal.reason
             if names := place_aid.names_sharing_room(delegate, in_order[:at], now=now):
@@ -126,7 +119,7 @@ def approve_all(
             raise Refused(Sentence(NONE_APPROVED, why)) from None
 
 
-def reject(
+def reject_delegate(
     delegate: Delegate,
     *,
     reason: str,
@@ -146,7 +139,7 @@ def reject(
     mail.queue(*letters.rejection_letters(delegate, people_for_vacancy(delegate, now=now)))
 
 
-def accept(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
+def accept_offer(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
     """Take the offered place, which is held already; never a moment after its end.
 
     Whoever answers by the link in their letter need not be signed in: the portal acts for them.
@@ -161,22 +154,26 @@ def accept(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
     mail.queue(*letters.acceptance_letters(delegate))
 
 
-def decline(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
+def decline_offer(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
     """Turn the offered place down; it goes to the next at once."""
     action = DelegateAction.DECLINED_BY_LINK if actor is PORTAL else DelegateAction.DECLINED
-    end(delegate, "decline", action, letters_to=letters.withdrawal_letters, actor=actor, now=now)
+    end_delegate(
+        delegate, "decline", action, letters_to=letters.withdrawal_letters, actor=actor, now=now
+    )
 
 
-def withdraw(delegate: Delegate, *, seen: str = "", actor: Actor, now: datetime) -> None:
+def withdraw_delegate(delegate: Delegate, *, seen: str = "", actor: Actor, now: datetime) -> None:
     """Withdraw a registration; a place that it held goes to the next at once."""
     if seen:
         lock_event_of(delegate)
         require_holder(delegate, seen)
     action = DelegateAction.WITHDRAWN_BY_LINK if actor is PORTAL else DelegateAction.WITHDRAWN
-    end(delegate, "withdraw", action, letters_to=letters.withdrawal_letters, actor=actor, now=now)
+    end_delegate(
+        delegate, "withdraw", action, letters_to=letters.withdrawal_letters, actor=actor, now=now
+    )
 
 
-def cancel(
+def cancel_delegate(
     delegate: Delegate,
     *,
     reason: str,
@@ -191,7 +188,7 @@ def cancel(
         lock_event_of(delegate)
         require_holder(delegate, seen)
     action = DelegateAction.CANCELLED
-    end(
+    end_delegate(
         delegate,
         "cancel",
         action,
@@ -203,7 +200,7 @@ def cancel(
     )
 
 
-def end(
+def end_delegate(
     delegate: Delegate,
     move: str,
     action: DelegateAction,
@@ -245,7 +242,7 @@ def require_reason(reason: str) -> None:
         raise Mistake("reason", NO_REASON)
 
 
-def substitute(
+def substitute_delegate(
     delegate: Delegate, new: Substitute, *, seen: str = "", actor: Actor, now: datetime
 ) -> None:
     """Give a confirmed place to a colleague. It is never free in between."""
@@ -267,7 +264,7 @@ def substitute(
     former_id, person = delegate.person_id, owners.get(email)
     if person and person.id == former_id and email != delegate.email:  # another of their addresses
         delegate.email = email
-        correct(delegate, name=name, phone=new.phone, title=new.title, actor=actor, now=now)
+        correct_details(delegate, name=name, phone=new.phone, title=new.title, actor=actor, now=now)
         return
     farewell = letters.replacement_letters(delegate) if email != delegate.email else []
     delegate.replaced_name = delegate.name
@@ -291,7 +288,7 @@ def save_former_holder(delegate: Delegate, former_id: UUID | None, *, now: datet
     db.session.add(former)
 
 
-def correct(
+def correct_details(
     delegate: Delegate,
     *,
     name: str,
@@ -350,98 +347,7 @@ def require_right(
         raise Refused(reason)
 
 
-def change_ticket(
-    delegate: Delegate,
-    ticket_id: UUID,
-    *,
-    purchase_reference: str = "",
-    seen: str = "",
-    actor: Actor,
-    now: datetime,
-) -> None:
-    """Give somebody another ticket: its places are taken before the old ones are released."""
-    event = lock_event_of(delegate)
-    waiting = fill_places(event, now=now)
-    require_right(delegate, policy.binds_delegate, actor=actor, now=now)
-    require_holder(delegate, seen)
-    ticket = new_ticket(event, delegate, ticket_id, actor=actor, now=now)
-    save_reference(delegate, ticket, purchase_reference)
-    old, new = set(delegate.ticket.quotas), set(ticket.quotas)
-    confirmed = delegate.state is DelegateState.CONFIRMED
-    if confirmed:
-        if not is_free(new - old, waiting):
-            raise Refused(FULL)
-        capacity.take_places(new - old)
-        capacity.release_places(old - new)
-        place_aid.take_back(delegate, why=place_aid.OTHER_TICKET, actor=actor, now=now)
-    delegate.ticket, delegate.price_ore = ticket, ticket.price_ore
-    delegate.currency, delegate.vat_code = ticket.currency, ticket.vat_code
-    add_change(delegate, "change_ticket", before=delegate.state.value, actor=actor, now=now)
-    record_action(DelegateAction.TICKET_CHANGED, delegate, actor=actor, now=now)
-    mail.queue(*letters.ticket_changed(delegate))
-    if confirmed:
-        place_aid.grant(delegate, actor=actor, now=now)
-        fill_places(event, now=now)
-
-
-def new_ticket(
-    event: Event, delegate: Delegate, ticket_id: UUID, *, actor: Actor, now: datetime
-) -> TicketType:
-    """Return the ticket that was chosen, if this delegate may have it."""
-    if delegate.state not in {DelegateState.CONFIRMED, DelegateState.REQUESTED}:
-        raise Refused(NOT_NOW)
-    if ticket_id == delegate.ticket_id:
-        raise Mistake("ticket_id", SAME_TICKET)
-    staff = policy.event_staff(actor)
-    ticket = registrations.check_ticket(event, ticket_id, "ticket_id", any_ticket=staff)
-    if not staff and withheld_tickets(event, [ticket], delegate.organisation_id, now=now):
-        raise Mistake("ticket_id", registrations.FOR_MEMBERS)
-    if not staff and bypasses_approval(delegate, ticket):
-        raise Mistake("ticket_id", ASK_THE_TEAM)
-    if ticket.max_per_organisation is not None and delegate.organisation_id:
-        active = active_by_ticket(event.id, delegate.organisation_id)
-        registrations.require_ticket_maximum(ticket, 1, active=active[ticket.id])
-    return ticket
-
-
-def bypasses_approval(delegate: Delegate, ticket: TicketType) -> bool:
-    """Tell whether a ticket would give somebody a scarce place, or aid, that nobody approved."""
-    asks_staff = rules.asks_staff(delegate.event, delegate.organisation)
-    if not (asks_staff and delegate.state is DelegateState.CONFIRMED):
-        return False
-    other_places = set(ticket.quotas) - set(delegate.ticket.quotas)
-    return bool(ticket.aid_ore) or any(quota.size is not None for quota in other_places)
-
-
-def save_reference(delegate: Delegate, ticket: TicketType, reference: str) -> None:
-    """Save a new purchase reference, and require one where the ticket asks for it."""
-    registration = delegate.registration
-    reference = reference.strip() or registration.purchase_reference
-    if ticket.needs_purchase_reference:
-        registrations.require_reference(reference)
-    others_pay = any(each.price_ore for each in registration.delegates if each is not delegate)
-    if others_pay and reference != registration.purchase_reference:
-        delegate.registration = copy_registration(registration)  # their invoice keeps its reference
-    delegate.registration.purchase_reference = reference
-
-
-def copy_registration(registration: Registration) -> Registration:
-    """Return a registration made by the same person at the same time, with nobody in it yet."""
-    copy = Registration(
-        event_id=registration.event_id,
-        organisation=registration.organisation,
-        registered_by=registration.registered_by,
-        created_at=registration.created_at,
-        client_token=f"copied:{uuid7()}",
-        note=registration.note,
-        language=registration.language,
-    )
-    db.session.add(copy)
-    db.session.flush()
-    return copy
-
-
-def reinstate(
+def reinstate_delegate(
     delegate: Delegate, *, purchase_reference: str = "", actor: Actor, now: datetime
 ) -> UUID:
     """Register somebody again whose registration ended: a new row, in the order of today.
@@ -473,7 +379,9 @@ def reinstate(
         language=before.language,
         coordinator_id=before.registered_by_id if stays else None,
     )
-    registration_id = registrations.register(delegate.event, booking, actor=actor, now=now)
+    registration_id = registrations.register_delegates(
+        delegate.event, booking, actor=actor, now=now
+    )
     if purchase_reference:
         require_saved_reference(registration_id, purchase_reference)
     return registration_id

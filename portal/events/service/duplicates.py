@@ -9,7 +9,7 @@ from uuid_utils.compat import uuid7
 
 from portal.events.audit_actions import EventAction
 from portal.events.queries.events import contact_of
-from portal.events.service.events import address_for, notify_contact, require_staff, shift
+from portal.events.service.events import address_for, notify_contact, require_staff, shift_by_days
 from portal.extensions import db
 from portal.models import Actor, Event, Quota, TicketType
 from portal.platform import audit
@@ -41,9 +41,9 @@ def duplicate_event(event: Event, *, key: UUID | None = None, actor: Actor, now:
     for name in OF_AN_EVENT:
         setattr(copy, name, getattr(event, name))
     for name in MOMENTS:
-        setattr(copy, name, shift(getattr(event, name), LATER, zone=event.zone))
+        setattr(copy, name, shift_by_days(getattr(event, name), LATER, zone=event.zone))
     if event.offers_end_at:
-        copy.offers_end_at = shift(event.offers_end_at, LATER, zone=event.zone)
+        copy.offers_end_at = shift_by_days(event.offers_end_at, LATER, zone=event.zone)
     copy.tiers = list(event.tiers)
     db.session.add(copy)
     quotas = {quota.id: copy_quota(quota, copy) for quota in event.quotas}

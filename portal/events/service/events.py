@@ -10,7 +10,7 @@ from sqlalchemy import delete, exists, select
 from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, NotAllowed, Refused
-from portal.core.slugs import distinct, slug
+from portal.core.slugs import distinct_name, slug
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.events import policy, rules, zones
 from portal.events.audit_actions import EventAction
@@ -337,7 +337,7 @@ def move_deadline(until: datetime, event: Event, to: Relocation, *, now: datetim
     One that was before the event stays before it, whatever its new hour or zone.
     """
     by = day_of(to.starts_at, to.zone) - day_of(event.starts_at, event.zone)
-    moved = shift(until, by, zone=event.zone)
+    moved = shift_by_days(until, by, zone=event.zone)
     latest = to.starts_at if until <= event.starts_at else to.ends_at
     return min(until, to.starts_at) if moved <= now < until else min(moved, latest)
 
@@ -386,7 +386,7 @@ def discard_event(event: Event, *, actor: Actor, now: datetime) -> None:
     db.session.delete(event)
 
 
-def shift(moment: datetime, by: timedelta, *, zone: str) -> datetime:
+def shift_by_days(moment: datetime, by: timedelta, *, zone: str) -> datetime:
     """Return the same hour so many days earlier or later, as the clock shows it there."""
     local = moment.astimezone(ZoneInfo(zone))
     return (local.replace(tzinfo=None) + by).replace(tzinfo=ZoneInfo(zone))
@@ -455,7 +455,7 @@ def address_for(title: str) -> str:
     """Return an address that no other event has, and no page of ours."""
     base_slug = slug(title) or "event"
     used_slugs = db.session.scalars(select(Event.slug).where(Event.slug.startswith(base_slug)))
-    return distinct(base_slug, {*used_slugs, *PAGES})
+    return distinct_name(base_slug, {*used_slugs, *PAGES})
 
 
 def require_staff(*, actor: Actor) -> None:

@@ -50,7 +50,7 @@ def send_link(event: Event, guest: Attendee, *, language: str, now: datetime) ->
     mail.queue(letters.to_confirm(pending))
 
 
-def confirm(pending: UnconfirmedRegistration, *, now: datetime) -> None:
+def confirm_guest(pending: UnconfirmedRegistration, *, now: datetime) -> None:
     """Register somebody who has shown that the address is theirs; done twice, it is done once."""
     if reason := rules.too_old(pending, now=now):
         raise Refused(reason)
@@ -64,6 +64,6 @@ def confirm(pending: UnconfirmedRegistration, *, now: datetime) -> None:
         deed=DelegateAction.CONFIRMED_BY_LINK,
         language=pending.language,
     )
-    registrations.register(pending.event, booking, actor=PORTAL, now=now)
+    registrations.register_delegates(pending.event, booking, actor=PORTAL, now=now)
     confirmed = delete(UnconfirmedRegistration).where(UnconfirmedRegistration.id == pending.id)
     db.session.execute(confirmed, execution_options={"synchronize_session": False})

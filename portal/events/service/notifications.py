@@ -58,7 +58,7 @@ def notify_some(event_id: UUID, rule: str, *, now: datetime) -> int:
         return 0
     delegates = due.delegates_to_notify(event, change, rule, most=AT_ONCE)
     for delegate in delegates:
-        remember(delegate.id, rule, now=now)
+        record_notification(delegate.id, rule, now=now)
         mail.queue(*TO_DELEGATES[change](delegate))
         for person in people_for_vacancy(delegate, now=now):
             mail.queue(OF_VACANT_PLACES[change](delegate, person))
@@ -84,11 +84,11 @@ def notify_coordinators(event: Event, change: str, rule: str, *, now: datetime) 
     """Tell those who registered people, once all the people are told."""
     coordinators: Sequence[Person] = due.coordinators_to_notify(event, change, rule, most=AT_ONCE)
     for person in coordinators:
-        remember(person.id, f"{rule}:{event.id}", now=now)
+        record_notification(person.id, f"{rule}:{event.id}", now=now)
         mail.queue(TO_COORDINATORS[change](event, person))
     return len(coordinators)
 
 
-def remember(subject_id: UUID, rule: str, *, now: datetime) -> None:
+def record_notification(subject_id: UUID, rule: str, *, now: datetime) -> None:
     """Record that somebody was notified."""
     db.session.add(Reminder(subject_id=subject_id, rule=rule, sent_at=now))

@@ -64,12 +64,12 @@ def waits_at(event_id: UUID) -> ColumnElement[bool]:
 def follow_step(delegate: Delegate, step: Step, *, actor: Actor, now: datetime) -> None:
     """Grant the aid of a place with it, and take it back when the place is given up."""
     if step.before is DelegateState.OFFERED:
-        ledger.release(delegate)
+        ledger.release_room(delegate)
     if step.after is DelegateState.OFFERED:
         hold_place_aid(delegate, now=now)
     had, has = (state is DelegateState.CONFIRMED for state in (step.before, step.after))
     if has and not had:
-        grant(delegate, actor=actor, now=now)
+        grant_place_aid(delegate, actor=actor, now=now)
     if had and not has:
         is_off = delegate.event.state is EventState.CANCELLED
         take_back(delegate, why=EVENT_CANCELLED if is_off else GIVEN_BACK, actor=actor, now=now)
@@ -91,7 +91,7 @@ def hold_place_aid(delegate: Delegate, *, now: datetime) -> None:
         return
 
 
-def grant(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
+def grant_place_aid(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
     """Grant what of a place is aid. Raises Refused where it exceeds the company's ceiling."""
     company, ticket = delegate.organisation, delegate.ticket
     if company is None or ticket.aid_ore is None or ticket.aid_scheme is None:
@@ -100,7 +100,7 @@ def grant(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
     words = AidWords(scheme=ticket.aid_scheme, purpose=in_both(Sentence(PLACE, names)))
     with advice_on_refusal(company, actor=actor):
         value = AidValue.of(ticket.aid_ore, KRONER, on=today(now=now))
-        ledger.grant(company, value, words, about=delegate, actor=actor, now=now)
+        ledger.grant_aid(company, value, words, about=delegate, actor=actor, now=now)
 
 
 def grant_all(registration: Registration, *, actor: Actor, now: datetime) -> None:
@@ -116,7 +116,7 @@ def grant_all(registration: Registration, *, actor: Actor, now: datetime) -> Non
             values = {scheme: AidValue.of(ore, KRONER, on=day) for scheme, ore in sums.items()}
             require_room(registration.organisation, values, now=now)
     for delegate in places:
-        grant(delegate, actor=actor, now=now)
+        grant_place_aid(delegate, actor=actor, now=now)
 
 
 def names_sharing_room(

@@ -9,7 +9,7 @@ from portal.events.audit_actions import DelegateAction
 from portal.events.mails.delegates import vacancy_letter
 from portal.events.queries.delegates import IS_VACANT, PASSED_ON
 from portal.events.queries.eligibility import is_of
-from portal.events.service.delegates import end, save_former_holder
+from portal.events.service.delegates import end_delegate, save_former_holder
 from portal.extensions import db
 from portal.models import (
     ACTIVE_STATES,
@@ -133,4 +133,6 @@ def end_with_account(person: Person, *, now: datetime) -> None:
     )
     action = DelegateAction.WITHDRAWN
     for delegate in db.session.scalars(own).all():
-        end(delegate, "withdraw", action, letters_to=lambda _delegate: [], actor=PORTAL, now=now)
+        end_delegate(
+            delegate, "withdraw", action, letters_to=lambda _delegate: [], actor=PORTAL, now=now
+        )

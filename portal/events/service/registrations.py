@@ -115,7 +115,7 @@ class Booking:
     from_form: bool = False
 
 
-def register(event: Event, wanted: Booking, *, actor: Actor, now: datetime) -> UUID:
+def register_delegates(event: Event, wanted: Booking, *, actor: Actor, now: datetime) -> UUID:
     """Register people, each confirmed, waiting or awaiting approval, in the order given.
 
     Staff register on behalf of an organisation, also outside the window; never past a quota, a

@@ -84,7 +84,7 @@ def remind_of_closing(event: Event, *, now: datetime) -> bool:
             events.closes_soon_for_staff(event, requested=requested, waiting=waiting, reader=person)
             for person in due.staff_to_remind(event, now=now)
         ),
-        *(events.closes_soon(event, person) for person in due.coordinators(event)),
+        *(events.closes_soon(event, person) for person in due.active_coordinators(event)),
     )
     return True
 

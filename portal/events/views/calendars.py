@@ -20,7 +20,7 @@ from portal.web.forms.form import Form
 MEDIA_TYPE = "text/calendar; charset=utf-8"
 
 
-def base() -> str:
+def base_url() -> str:
     """Return the portal's own address."""
     return str(current_app.config["BASE_URL"])
 
@@ -56,7 +56,7 @@ def make_conditional(scope: str, response: Response) -> Response:
 def calendar_of_all() -> ResponseReturnValue:
     """Give the public events as a calendar to follow."""
     entries = [
-        event_entry(event, base=base()) for event in queries.public_events(now=request_time())
+        event_entry(event, base=base_url()) for event in queries.public_events(now=request_time())
     ]
     name = _("Events of %(cluster)s", cluster=cluster_name())
     response = calendar_file(entries, name=name, file="events")
@@ -73,7 +73,7 @@ def calendar_entry(delegate: Delegate) -> ResponseReturnValue:
 
 def entry_file(delegate: Delegate) -> Response:
     """Return the calendar with the entry of one delegate."""
-    entries = [delegate_entry(delegate, base=base(), with_name=True)]
+    entries = [delegate_entry(delegate, base=base_url(), with_name=True)]
     return calendar_file(entries, name=cluster_name(), file=delegate.event.slug, feed=False)
 
 
@@ -83,11 +83,13 @@ def calendar_feed(holder: Person) -> ResponseReturnValue:
     """Give the holder of a secret address what is theirs, in their language."""
     with in_language(holder.language):
         own = queries.places_of(holder.id, now=request_time())
-        all_entries = [delegate_entry(delegate, base=base(), with_name=False) for delegate in own]
+        all_entries = [
+            delegate_entry(delegate, base=base_url(), with_name=False) for delegate in own
+        ]
         former = queries.former_places_of(holder.id, now=request_time())
-        all_entries += [former_entry(*each, base=base()) for each in former]
+        all_entries += [former_entry(*each, base=base_url()) for each in former]
         for entries in calendar.OWN:
-            all_entries += entries(holder.id, base=base(), now=request_time())
+            all_entries += entries(holder.id, base=base_url(), now=request_time())
         name = _("%(cluster)s, %(name)s", cluster=cluster_name(), name=holder.name)
         response = calendar_file(all_entries, name=name, file="calendar")
     response.headers["X-Robots-Tag"] = "noindex"
@@ -104,7 +106,7 @@ def own_calendar(form: Form) -> ResponseReturnValue:
     actor, now, address = current_actor(), request_time(), None
     if form.accepted:
         token = service.make_feed(actor=actor, now=now)
-        address = base() + url_for(".calendar_feed", token=token)
+        address = base_url() + url_for(".calendar_feed", token=token)
     feed = queries.find_feed(actor=actor)
     page = "events/calendar/own.html"
     return render_template(page, form=form, feed=feed, address=address, of_all=all_events())
@@ -112,7 +114,7 @@ def own_calendar(form: Form) -> ResponseReturnValue:
 
 def all_events() -> str:
     """Return the address of the calendar of public events."""
-    return base() + url_for(".calendar_of_all")
+    return base_url() + url_for(".calendar_of_all")
 
 
 @bp.post("/calendar/end")

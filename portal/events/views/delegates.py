@@ -8,8 +8,7 @@ from uuid import UUID
 
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
-from flask_babel import gettext as _
-from flask_babel import ngettext
+from flask_babel import gettext as _, ngettext
 
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
@@ -27,13 +26,11 @@ from portal.events.forms.delegates import (
     SubstituteForm,
 )
 from portal.events.presentation.waiting_list import delegate_status, describe_state, full_quotas
-from portal.events.queries import delegates as queries
-from portal.events.queries import events, tickets
+from portal.events.queries import delegates as queries, events, tickets
 from portal.events.queries.delegates import DelegateFilter
 from portal.events.queries.due import holder_not_reached, names_not_reached
 from portal.events.queries.waiting_list import ahead_of
-from portal.events.service import delegates as service
-from portal.events.service import messages, waiting_list
+from portal.events.service import delegates as service, messages, ticket_changes, waiting_list
 from portal.events.views.blueprint import bp
 from portal.events.views.registrations import warn_if_for_members
 from portal.events.workflow import DELEGATE
@@ -121,7 +118,7 @@ def redirect_after_letter(delegate_id: UUID, text: str) -> ResponseReturnValue:
 @allows(policy.speaks_for_delegate, on=queries.delegate)
 def accept(delegate: Delegate) -> ResponseReturnValue:
     """Take the place that is offered."""
-    service.accept(delegate, actor=current_actor(), now=request_time())
+    service.accept_offer(delegate, actor=current_actor(), now=request_time())
     return redirect_with_message(delegate.id, _("The place is booked. See you there!"))
 
 
@@ -129,7 +126,7 @@ def accept(delegate: Delegate) -> ResponseReturnValue:
 @allows(policy.speaks_for_delegate, on=queries.delegate)
 def decline(delegate: Delegate) -> ResponseReturnValue:
     """Turn the place down that is offered."""
-    service.decline(delegate, actor=current_actor(), now=request_time())
+    service.decline_offer(delegate, actor=current_actor(), now=request_time())
     return redirect_with_message(delegate.id, _("The place is declined. Thank you for telling us."))
 
 
@@ -138,7 +135,7 @@ def decline(delegate: Delegate) -> ResponseReturnValue:
 def withdraw(delegate: Delegate) -> ResponseReturnValue:
     """Withdraw a registration; a place that it held goes to the next at once."""
     seen = request.form.get("seen", "")
-    service.withdraw(delegate, seen=seen, actor=current_actor(), now=request_time())
+    service.withdraw_delegate(delegate, seen=seen, actor=current_actor(), now=request_time())
     return redirect_with_message(
         delegate.id, _("Withdrawn. A place that was held is free for others.")
     )
@@ -152,14 +149,18 @@ def substitute(delegate: Delegate, form: SubstituteForm) -> ResponseReturnValue:
         new, holder, address = form.substitute(), delegate.person, delegate.email
         for_staff, now = policy.event_staff(current_actor()), request_time()
         former = holder_not_reached(delegate, for_staff=for_staff, now=now)
-        service.substitute(delegate, new, seen=form.seen.data or "", actor=current_actor(), now=now)
+        service.substitute_delegate(
+            delegate, new, seen=form.seen.data or "", actor=current_actor(), now=now
+        )
         if holder and holder is delegate.person and address != delegate.email:
             return redirect_with_message(delegate.id, _("Saved."))
         unreached = sorted({*former, *holder_not_reached(delegate, for_staff=for_staff, now=now)})
         warn_of_unreached(unreached)
         message = _("The place is %(name)s’s now. Both are told.", name=new.name)
         return redirect_with_message(delegate.id, _("Saved.") if unreached else message)
-    return about(form, delegate, "substitute", fits=delegate.state is DelegateState.CONFIRMED)
+    return delegate_form_page(
+        form, delegate, "substitute", fits=delegate.state is DelegateState.CONFIRMED
+    )
 
 
 @bp.route("/delegates/<uuid:id>/ticket", methods=["GET", "POST"])
@@ -168,14 +169,14 @@ def change_ticket(delegate: Delegate, form: ChangeTicketForm) -> ResponseReturnV
     """Change to another ticket; the place is kept until the other is held."""
     if form.accepted:
         arguments = {"purchase_reference": form.reference, "seen": form.seen.data or ""}
-        service.change_ticket(
+        ticket_changes.change_ticket(
             delegate, form.chosen_ticket_id, **arguments, actor=current_actor(), now=request_time()
         )
         if policy.event_staff(current_actor()):
             warn_if_for_members(delegate.event, [delegate.ticket], delegate.organisation_id)
         return redirect_with_message(delegate.id, _("The ticket is changed."))
     changeable = {DelegateState.CONFIRMED, DelegateState.REQUESTED}
-    return about(form, delegate, "change_ticket", fits=delegate.state in changeable)
+    return delegate_form_page(form, delegate, "change_ticket", fits=delegate.state in changeable)
 
 
 @bp.route("/delegates/<uuid:id>/edit", methods=["GET", "POST"])
@@ -185,12 +186,14 @@ def correct(delegate: Delegate, form: DetailsForm) -> ResponseReturnValue:
     if form.accepted:
         names = ("name", "title", "phone", "purchase_reference", "seen", "seen_details")
         arguments = {name: form[name].data or "" for name in names if name in form}
-        service.correct(delegate, **arguments, actor=current_actor(), now=request_time())
+        service.correct_details(delegate, **arguments, actor=current_actor(), now=request_time())
         return redirect_with_message(delegate.id, _("Saved."))
-    return about(form, delegate, "correct", fits=delegate.state in ACTIVE_STATES)
+    return delegate_form_page(form, delegate, "correct", fits=delegate.state in ACTIVE_STATES)
 
 
-def about(form: Form, delegate: Delegate, page: str, *, fits: bool) -> ResponseReturnValue:
+def delegate_form_page(
+    form: Form, delegate: Delegate, page: str, *, fits: bool
+) -> ResponseReturnValue:
     """Show a form about a delegate, or why there is nothing to fill in."""
     closed: Sentence | None = rules.not_held(delegate.event, now=request_time())
     return form.page(
@@ -207,7 +210,7 @@ def about(form: Form, delegate: Delegate, page: str, *, fits: bool) -> ResponseR
 def approve(delegate: Delegate) -> ResponseReturnValue:
     """Let somebody come, into a place or onto the waiting list."""
     seen = request.form.get("seen")
-    service.approve(delegate, seen_ticket=seen, actor=current_actor(), now=request_time())
+    service.approve_delegate(delegate, seen_ticket=seen, actor=current_actor(), now=request_time())
     if delegate.state is DelegateState.WAITLISTED:
         return redirect_with_message(
             delegate.id, _("Approved. No place is free, so it is the waiting list.")
@@ -220,7 +223,7 @@ def approve(delegate: Delegate) -> ResponseReturnValue:
 def reject(delegate: Delegate, form: RejectForm) -> ResponseReturnValue:
     """Do not let somebody come, and say why."""
     if form.accepted:
-        service.reject(
+        service.reject_delegate(
             delegate,
             seen_ticket=form.seen.data,
             reason=form.reason.data or "",
@@ -232,7 +235,7 @@ def reject(delegate: Delegate, form: RejectForm) -> ResponseReturnValue:
             delegate.id, _("The request is not approved, and the reason is sent.")
         )
     fits = DELEGATE.offers("reject", delegate, actor=current_actor())
-    return about(form, delegate, "reject", fits=fits)
+    return delegate_form_page(form, delegate, "reject", fits=fits)
 
 
 @bp.post("/delegates/<uuid:id>/offer")
@@ -249,7 +252,7 @@ def offer(delegate: Delegate) -> ResponseReturnValue:
 def cancel(delegate: Delegate, form: CancelForm) -> ResponseReturnValue:
     """Cancel somebody’s registration, and say why."""
     if form.accepted:
-        service.cancel(
+        service.cancel_delegate(
             delegate,
             seen=form.seen.data or "",
             reason=form.reason.data or "",
@@ -261,7 +264,7 @@ def cancel(delegate: Delegate, form: CancelForm) -> ResponseReturnValue:
             delegate.id, _("The registration is cancelled, and the reason is sent.")
         )
     fits = DELEGATE.offers("cancel", delegate, actor=current_actor())
-    return about(form, delegate, "cancel", fits=fits)
+    return delegate_form_page(form, delegate, "cancel", fits=fits)
 
 
 @bp.route("/delegates/<uuid:id>/reinstate", methods=["GET", "POST"])
@@ -269,8 +272,10 @@ def cancel(delegate: Delegate, form: CancelForm) -> ResponseReturnValue:
 def reinstate(delegate: Delegate, form: ReinstateForm) -> ResponseReturnValue:
     """Register somebody again whose registration ended: in the order of today."""
     if not form.accepted:
-        return about(form, delegate, "reinstate", fits=delegate.state not in ACTIVE_STATES)
-    registration_id = service.reinstate(
+        return delegate_form_page(
+            form, delegate, "reinstate", fits=delegate.state not in ACTIVE_STATES
+        )
+    registration_id = service.reinstate_delegate(
         delegate, purchase_reference=form.reference, actor=current_actor(), now=request_time()
     )
     flash(_("Registered again. Whoever was waiting comes first."), "good")
@@ -286,9 +291,9 @@ def answer_offer(delegate: Delegate, form: Form) -> ResponseReturnValue:
     """
     if form.accepted:
         if request.form.get("answer") == "decline":
-            service.decline(delegate, actor=PORTAL, now=request_time())
+            service.decline_offer(delegate, actor=PORTAL, now=request_time())
         elif delegate.state is not DelegateState.CONFIRMED:  # else it was pressed twice
-            service.accept(delegate, actor=PORTAL, now=request_time())
+            service.accept_offer(delegate, actor=PORTAL, now=request_time())
         return redirect(url_for(".answer_offer", **(request.view_args or {})))
     return form.page(
         "events/delegates/offer.html",
@@ -314,14 +319,14 @@ def delegates(event: Event) -> ResponseReturnValue:
         by_hand=rules.offers_by_hand(event, now=now),
         chosen=filters,
         page=page,
-        ends=ends(event, filters, page, total=queries.count_delegates(query)),
+        ends=list_footer(event, filters, page, total=queries.count_delegates(query)),
         numbers=tickets.quota_numbers(event.id),
         ticket_names={ticket.id: localized_text(ticket, "name") for ticket in event.tickets},
         states=list(DelegateState),
     )
 
 
-def ends(
+def list_footer(
     event: Event, filters: DelegateFilter, page: PageOfRows, *, total: int
 ) -> dict[str, object]:
     """Return what stands below the list: how many there are, and the pages before and after."""
@@ -468,5 +473,5 @@ def message_page(
 @signed_in(may=policy.event_staff, form=CountAgainForm)
 def audit(form: CountAgainForm) -> ResponseReturnValue:
     """Count every place again, from the rows, and show what does not agree."""
-    findings = checks.audit(now=request_time()) if form.asked else None
+    findings = checks.check_places(now=request_time()) if form.asked else None
     return form.page("events/manage/audit.html", findings=findings)

@@ -15,12 +15,10 @@ from portal.events.forms.events import (
     NewEventForm,
 )
 from portal.events.presentation.structured_data import event_data
-from portal.events.queries import delegates, due
-from portal.events.queries import events as queries
+from portal.events.queries import delegates, due, events as queries
 from portal.events.queries.eligibility import obstacles
 from portal.events.queries.tickets import Availability, tickets_of
-from portal.events.service import duplicates
-from portal.events.service import events as service
+from portal.events.service import duplicates, events as service
 from portal.events.service.tickets import add_first_places
 from portal.events.views.blueprint import bp
 from portal.events.workflow import EVENT

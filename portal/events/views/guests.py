@@ -7,8 +7,7 @@ from portal.events import rules
 from portal.events.forms.guests import GuestForm
 from portal.events.mails.letters import link_token, offer_token
 from portal.events.presentation.waiting_list import describe_state
-from portal.events.queries import delegates as queries
-from portal.events.queries import events
+from portal.events.queries import delegates as queries, events
 from portal.events.queries.tickets import MOST_WAITING, tickets_of
 from portal.events.queries.waiting_list import ahead_of
 from portal.events.service import delegates, guests
@@ -64,9 +63,9 @@ def registration_by_link(
     now, answer = request_time(), request.form.get("answer")
     if form.accepted:
         if isinstance(row, UnconfirmedRegistration):
-            guests.confirm(row, now=now)
+            guests.confirm_guest(row, now=now)
         elif answer == "withdraw" and row.state in ACTIVE_STATES:
-            delegates.withdraw(row, actor=PORTAL, now=now)
+            delegates.withdraw_delegate(row, actor=PORTAL, now=now)
         return redirect(url_for(".registration_by_link", **(request.view_args or {})))
     if isinstance(row, UnconfirmedRegistration):
         return for_one_reader(confirmation_page(row, form))

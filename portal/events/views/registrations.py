@@ -10,8 +10,7 @@ from flask_babel import gettext as _
 from portal.events import policy, rules
 from portal.events.forms.registrations import OneselfForm, RegisterForForm, RegisterForm
 from portal.events.presentation.waiting_list import describe_state
-from portal.events.queries import events
-from portal.events.queries import registrations as queries
+from portal.events.queries import events, registrations as queries
 from portal.events.queries.delegates import vacant_among
 from portal.events.queries.eligibility import obstacles, places_left, withheld_tickets
 from portal.events.service import registrations as service
@@ -29,7 +28,7 @@ def register(event: Event, form: RegisterForm) -> ResponseReturnValue:
     actor, now = current_actor(), request_time()
     if form.accepted:
         booking = form.booking(form.organisation_id)
-        registration_id = service.register(event, booking, actor=actor, now=now)
+        registration_id = service.register_delegates(event, booking, actor=actor, now=now)
         return redirect(url_for(".registration", id=registration_id))
     if policy.event_staff(actor) and not actor.standings:
         return redirect(url_for(".register_for", slug=event.slug))
@@ -51,7 +50,7 @@ def register_for(event: Event, form: RegisterForForm) -> ResponseReturnValue:
     """Register people of an organisation that is on the phone: within every limit, in turn."""
     if form.accepted:
         booking = form.booking(form.organisation_id)
-        registration_id = service.register(
+        registration_id = service.register_delegates(
             event, booking, actor=current_actor(), now=request_time()
         )
         ticket_ids = {attendee.ticket_id for attendee in booking.people}

@@ -11,8 +11,7 @@ from portal.events.forms.tickets import (
     NewQuotaForm,
     NewTicketForm,
 )
-from portal.events.queries import events
-from portal.events.queries import tickets as queries
+from portal.events.queries import events, tickets as queries
 from portal.events.service import tickets as service
 from portal.events.views.blueprint import bp
 from portal.models import Event, Quota, TicketType

@@ -8,8 +8,7 @@ from portal.core.errors import Missing
 from portal.core.hooks import hook_into
 from portal.core.wording import N_, Sentence
 from portal.excellence.assessments import policy, rules
-from portal.excellence.assessments.queries import assessments as queries
-from portal.excellence.assessments.queries import certificates, packs
+from portal.excellence.assessments.queries import assessments as queries, certificates, packs
 from portal.excellence.assessments.queries.desk import waiting_for
 from portal.excellence.indicators.panels import OF_INDICATOR
 from portal.excellence.indicators.queries.indicators import today

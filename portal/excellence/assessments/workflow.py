@@ -3,8 +3,7 @@
 from portal.core.wording import N_
 from portal.core.workflow import Move, Workflow
 from portal.excellence.assessments import policy, rules
-from portal.models import Actor, Assessment
-from portal.models import AssessmentState as S
+from portal.models import Actor, Assessment, AssessmentState as S
 
 #: A result that was entered wrongly is entered again.
 REPORTED = (S.FROZEN, S.PASSED, S.FAILED)

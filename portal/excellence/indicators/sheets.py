@@ -123,7 +123,7 @@ def read_indicators(text: str) -> Sequence[SheetIndicator]:
     rows = read_sheet(text.encode(), "").rows
     indicators: list[SheetIndicator] = []
     for _same, its_rows in groupby(read_rows(rows), key=lambda row: (row.code, row.name)):
-        each = join(*its_rows)
+        each = join_rows(*its_rows)
         code = restore_last_zero(each.code, indicators[-1].code if indicators else "")
         if code in {other.code for other in indicators}:
             raise Refused(Sentence(TWICE, {"code": code}))
@@ -135,7 +135,7 @@ def read_indicators(text: str) -> Sequence[SheetIndicator]:
     return indicators
 
 
-def join(*rows: SheetIndicator) -> SheetIndicator:
+def join_rows(*rows: SheetIndicator) -> SheetIndicator:
     """Put the rows of one indicator together: a sheet may have one for each document."""
     measure, evidence, wanted = (
         "; ".join(dict.fromkeys(filter(None, (getattr(row, name) for row in rows))))

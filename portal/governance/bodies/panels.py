@@ -55,7 +55,7 @@ def init_app() -> None:
     """Register the panels and sitemap entries of bodies."""
     item = Item(key="governance", label=N_("Boards"), endpoint="governance.bodies", rank=35)
     navigation.add(item)
-    desk_query.add(*desk_lines.PARTS)
+    desk_query.register_kinds(*desk_lines.PARTS)
     hook_into(panels.DESK, desk_query.desk_lines)
     hook_into(panels.ORGANISATION, of_organisation)
     hook_into(panels.SITEMAP, in_sitemap)

@@ -8,13 +8,13 @@ from sqlalchemy import select
 from portal.core.wording import N_
 from portal.extensions import db
 from portal.models import Body
-from portal.search import Document, Source, declare
+from portal.search import Document, Source, register_source
 from portal.search.texts import in_both_languages
 
 
 def init_app() -> None:
     """Register the sources of the search index."""
-    declare(BODIES)
+    register_source(BODIES)
 
 
 def documents(ids: Sequence[UUID]) -> Iterator[Document]:

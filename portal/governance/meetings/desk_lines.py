@@ -70,7 +70,7 @@ OF_MEETING = {"id": BodyMeeting.id, "text": BodyMeeting.title, "at": BodyMeeting
 
 def init_app() -> None:
     """Add the lines to the desks of the room."""
-    desk_query.add(
+    desk_query.register_kinds(
         DeskLineKind(key="follow_up", rows=follow_ups, line=follow_up),
         DeskLineKind(key="left_follow_up", rows=left_follow_ups, line=left_follow_up),
         DeskLineKind(key="meeting", rows=meetings_to_come, line=meeting_to_come),

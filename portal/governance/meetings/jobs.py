@@ -6,8 +6,7 @@ from uuid import UUID
 from portal.core import clock
 from portal.extensions import db
 from portal.governance.meetings import rules
-from portal.governance.meetings.queries import approval
-from portal.governance.meetings.queries import written_procedures as procedure_queries
+from portal.governance.meetings.queries import approval, written_procedures as procedure_queries
 from portal.governance.meetings.queries.meetings import called_assemblies, called_by_seats
 from portal.governance.meetings.service import (
     assembly_calls,

@@ -9,13 +9,13 @@ from portal.core.wording import N_
 from portal.extensions import db
 from portal.models import Resolution, ResolutionOutcome
 from portal.platform.language import LANGUAGES, in_language, translate
-from portal.search import Document, Source, declare
+from portal.search import Document, Source, register_source
 from portal.search.texts import join_texts
 
 
 def init_app() -> None:
     """Register the sources of the search index."""
-    declare(RESOLUTIONS)
+    register_source(RESOLUTIONS)
 
 
 def documents(ids: Sequence[UUID]) -> Iterator[Document]:

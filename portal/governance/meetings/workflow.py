@@ -3,10 +3,15 @@
 from portal.core.wording import N_
 from portal.core.workflow import Move, Workflow
 from portal.governance.meetings import policy, rules
-from portal.models import Actor, BodyMeeting, FollowUp, WrittenProcedure
-from portal.models import BodyMeetingState as M
-from portal.models import FollowUpState as F
-from portal.models import WrittenState as W
+from portal.models import (
+    Actor,
+    BodyMeeting,
+    BodyMeetingState as M,
+    FollowUp,
+    FollowUpState as F,
+    WrittenProcedure,
+    WrittenState as W,
+)
 
 MEETING: Workflow[BodyMeeting, Actor] = Workflow(
     Move(name="call", label=N_("Call the meeting"), sources=(M.PLANNED,), target=M.CALLED,

@@ -19,7 +19,7 @@ STILL_ARRIVING = timedelta(minutes=2)
 
 
 @jobs.job(responses.INVITE, every=timedelta(minutes=10))
-def invite() -> None:
+def invite_respondents() -> None:
     """Invite every respondent of the open consultations, new members included."""
     now = clock.now()
     with transaction(writing=False):
@@ -32,17 +32,17 @@ def invite() -> None:
 
     jobs.for_each_of(
         (open_ids, add_responses),
-        (waiting, lambda id: responses.invite(queries.any_response(id), now=now)),
+        (waiting, lambda id: responses.invite_respondent(queries.any_response(id), now=now)),
     )
 
 
 @jobs.job("consultations.remind", every=timedelta(hours=1))
-def remind() -> None:
+def remind_respondents() -> None:
     """Remind whoever has not answered that the last day is near."""
     now = clock.now()
     with transaction(writing=False):
         due = queries.responses_to_remind(now=now)
-    jobs.for_each(due, lambda id: responses.remind(queries.any_response(id), now=now))
+    jobs.for_each(due, lambda id: responses.remind_respondents(queries.any_response(id), now=now))
 
 
 @jobs.job("consultations.tally", every=timedelta(minutes=10))

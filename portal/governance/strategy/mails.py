@@ -74,7 +74,7 @@ def letter(
         subject=Sentence(subject, values),
         paragraphs=tuple(Sentence(text, values) for text in paragraphs),
         button=(OPEN, address(response)),
-        why=why(response),
+        why=reason_for_letter(response),
     )
 
 
@@ -93,7 +93,7 @@ def title_of(row: Consultation | StrategyAim | StrategyAction) -> Bilingual:
     return Bilingual(row.title_en or row.title_nb, row.title_nb or row.title_en)
 
 
-def why(response: ConsultationResponse) -> Sentence:
+def reason_for_letter(response: ConsultationResponse) -> Sentence:
     """Say why somebody is written to."""
     return (
         Sentence(WHY, placeholders(response)) if response.organisation else Sentence(WHY_IN_PERSON)
@@ -125,7 +125,7 @@ def thoughts_answered(
             *(part for each in thoughts for part in describe_outcome(each, readable)),
         ),
         button=(READ, address(response)),
-        why=why(response),
+        why=reason_for_letter(response),
     )
 
 
@@ -161,7 +161,7 @@ def correction_letter(response: ConsultationResponse, reader: Person) -> Letter:
                         " confusion.")),
         ),
         button=(READ, address(response)),
-        why=why(response),
+        why=reason_for_letter(response),
     )  # fmt: skip
 
 

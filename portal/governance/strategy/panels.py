@@ -205,5 +205,5 @@ def in_sitemap(*, now: datetime) -> Iterable[str]:
 
 def init_app() -> None:
     """Register the desk lines and sitemap entries of the strategy."""
-    desk_query.add(*PARTS)
+    desk_query.register_kinds(*PARTS)
     hook_into(panels.SITEMAP, in_sitemap)

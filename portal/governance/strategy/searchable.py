@@ -18,8 +18,8 @@ from portal.models import (
     StrategyState,
 )
 from portal.platform.language import LANGUAGES
-from portal.search import Document, Source, declare
-from portal.search.texts import in_both_languages, join_texts, plain, title_in
+from portal.search import Document, Source, register_source
+from portal.search.texts import in_both_languages, join_texts, plain_text, title_in
 
 #: The parts may have been read before one was added or removed.
 AFRESH = {"populate_existing": True}
@@ -28,7 +28,7 @@ AFRESH = {"populate_existing": True}
 def init_app() -> None:
     """Register the sources of the search index."""
     for source in (STRATEGY, ACTIONS, CONSULTATIONS):
-        declare(source)
+        register_source(source)
 
 
 def strategy_documents(ids: Sequence[UUID]) -> Iterator[Document]:
@@ -47,7 +47,7 @@ def with_parts(
 ) -> Iterator[Document]:
     """Make a document of each language in which a row or its parts say something."""
     for language in LANGUAGES[:2]:
-        texts = [plain(getattr(row, f"text_{language}"))]
+        texts = [plain_text(getattr(row, f"text_{language}"))]
         texts += [getattr(part, f"{part_field}_{language}") for part in parts]
         if title := title_in(language, row, "title", paragraphs=texts):
             yield Document(

@@ -3,9 +3,7 @@
 from portal.core.wording import N_
 from portal.core.workflow import Move, Workflow
 from portal.governance.strategy import policy, rules
-from portal.models import Actor, Consultation, Strategy
-from portal.models import ConsultationState as C
-from portal.models import StrategyState as S
+from portal.models import Actor, Consultation, ConsultationState as C, Strategy, StrategyState as S
 
 STRATEGY: Workflow[Strategy, Actor] = Workflow(
     Move(name="propose", label=N_("Let it be read"), sources=(S.DRAFT,), target=S.PROPOSED,

@@ -7,7 +7,7 @@ from portal.core import clock
 from portal.extensions import db
 from portal.governance.votes.queries import letters as queries
 from portal.governance.votes.service import letters
-from portal.governance.votes.service.ballots import lock, note_times
+from portal.governance.votes.service.ballots import lock_ballot, note_times
 from portal.models import Ballot
 from portal.platform import jobs
 from portal.platform.database import transaction
@@ -22,7 +22,7 @@ def open_and_close() -> None:
 
     def update_ballot(id: UUID) -> None:
         ballot = db.session.get_one(Ballot, id)
-        lock(ballot)
+        lock_ballot(ballot)
         note_times(ballot, now=now)
 
     jobs.for_each(due, update_ballot)

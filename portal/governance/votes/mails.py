@@ -71,7 +71,7 @@ def reminder(
     )  # fmt: skip
 
 
-def stands(ballot: Ballot, person: Person, *, now: datetime) -> Letter:
+def candidacy(ballot: Ballot, person: Person, *, now: datetime) -> Letter:
     """Tell somebody that they stand for election."""
     values = {**values_of(ballot, ""), "body": Bilingual.of(ballot.seats_body, "name")}
     text = N_("You are a candidate in “%(title)s”. Members vote from %(opens)s until %(closes)s.")

@@ -44,7 +44,7 @@ def list_ballots(template: str, ballots: Sequence[Ballot], *, now: datetime) -> 
 
 def init_app() -> None:
     """Put votes on desks, on the pages of the assembly and its meetings, and into minutes."""
-    desk_query.add(*desk_lines.PARTS)
+    desk_query.register_kinds(*desk_lines.PARTS)
     hook_into(OF_BODY, of_assembly)
     hook_into(OF_MEETING, of_meeting)
     hook_into(ANNEXES, protocols.annexes_to_minutes)

@@ -4,8 +4,7 @@ from portal.core.wording import N_
 from portal.core.workflow import Move, Workflow
 from portal.governance.votes import policy
 from portal.governance.votes.rules import ballots as rules
-from portal.models import Actor, Ballot
-from portal.models import BallotState as S
+from portal.models import Actor, Ballot, BallotState as S
 
 BALLOT: Workflow[Ballot, Actor] = Workflow(
     Move(name="schedule", label=N_("Announce the vote"), sources=(S.DRAFT,), target=S.SCHEDULED,

@@ -28,7 +28,7 @@ def hold_help_aid(request: HelpRequest, *, now: datetime) -> None:
         ledger.hold_aid(request.organisation, scheme, value, about=request, now=now)
 
 
-def grant(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
+def grant_agreed_aid(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
     """Grant the aid of what was agreed, on the basis that it was offered on. Raises Refused."""
     held_scheme = select(AidScheme).join(AidHold, AidHold.scheme_id == AidScheme.id)
     held_scheme = held_scheme.where(
@@ -37,15 +37,15 @@ def grant(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
     scheme = db.session.scalar(held_scheme) or request.item.scheme
     if not request.aid_ore or scheme is None:
         return
-    ledger.release(request)
+    ledger.release_room(request)
     words = AidWords(scheme=scheme, purpose=Bilingual.of(request.item, "name"))
     value = AidValue.of(request.aid_ore, KRONER, on=today(now=now))
-    ledger.grant(request.organisation, value, words, about=request, actor=actor, now=now)
+    ledger.grant_aid(request.organisation, value, words, about=request, actor=actor, now=now)
 
 
 def grant_again(request: HelpRequest, more: int, *, actor: Actor, now: datetime) -> None:
     """Grant the aid of so many that were given all the same. Raises Refused."""
-    granted_entries = grants(entries_about(request))
+    granted_entries = grants_among(entries_about(request))
     if not (granted_entries and request.agreed):
         return
     value = AidValue.of(
@@ -54,7 +54,7 @@ def grant_again(request: HelpRequest, more: int, *, actor: Actor, now: datetime)
     words = AidWords(
         scheme=granted_entries[0].scheme, purpose=stored_text(granted_entries[0], "purpose")
     )
-    ledger.grant(request.organisation, value, words, about=request, actor=actor, now=now)
+    ledger.grant_aid(request.organisation, value, words, about=request, actor=actor, now=now)
 
 
 def take_back(request: HelpRequest, unused: int, *, actor: Actor, now: datetime) -> None:
@@ -62,8 +62,8 @@ def take_back(request: HelpRequest, unused: int, *, actor: Actor, now: datetime)
 
     What staff took back by hand counts towards it: the aid of what was delivered stays.
     """
-    ledger.release(request)
-    granted_entries = grants(entries_about(request))
+    ledger.release_room(request)
+    granted_entries = grants_among(entries_about(request))
     if not (granted_entries and request.agreed and unused):
         return
     ledger.lock_scheme(granted_entries[0].scheme)  # staff may be taking back a part
@@ -82,7 +82,7 @@ def take_back(request: HelpRequest, unused: int, *, actor: Actor, now: datetime)
             back -= amount
 
 
-def grants(entries: Sequence[AidEntry]) -> Sequence[AidEntry]:
+def grants_among(entries: Sequence[AidEntry]) -> Sequence[AidEntry]:
     """Return the grants among lines of the ledger."""
     return [entry for entry in entries if entry.kind is AidKind.GRANTED]
 

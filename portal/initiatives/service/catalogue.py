@@ -69,7 +69,7 @@ def add_item(
     if existing := db.session.get(CatalogueItem, key):
         return existing
     item = CatalogueItem(id=key, initiative=initiative, created_at=now)
-    write(item, terms)
+    store_terms(item, terms)
     db.session.add(item)
     audit.record(InitiativeAction.ITEM_ADDED, item, actor=actor, now=now)
     return item
@@ -83,7 +83,7 @@ def edit_item(
     if terms.unit is not item.unit and is_asked_for(item):
         raise Mistake("unit", UNIT_STAYS)
     is_worth_more = (terms.worth_ore or 0) > (item.worth_ore or 0)
-    write(item, terms)
+    store_terms(item, terms)
     bump_version(item)
     if is_worth_more:
         void_declarations(item)
@@ -110,7 +110,7 @@ def saved_answers(item: CatalogueItem) -> dict[str, object]:
     }
 
 
-def write(item: CatalogueItem, terms: ItemTerms) -> None:
+def store_terms(item: CatalogueItem, terms: ItemTerms) -> None:
     """Write the terms into an item."""
     for name in FIELDS:
         setattr(item, name, getattr(terms, name))

@@ -9,14 +9,12 @@ from sqlalchemy import delete, insert, select
 
 from portal.core.alphabet import NUMBER, organisation_key
 from portal.core.errors import Mistake, NotAllowed, Refused
-from portal.core.slugs import distinct, slug
+from portal.core.slugs import distinct_name, slug
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.initiatives import mails as letters
-from portal.initiatives import policy
+from portal.initiatives import mails as letters, policy
 from portal.initiatives.audit_actions import InitiativeAction
-from portal.initiatives.queries import initiatives as queries
-from portal.initiatives.queries import requests as request_queries
+from portal.initiatives.queries import initiatives as queries, requests as request_queries
 from portal.initiatives.rules import RESERVED
 from portal.initiatives.workflow import INITIATIVE
 from portal.models import (
@@ -116,7 +114,7 @@ def make_initiative(
     if existing := db.session.get(Initiative, key):
         return existing
     base_slug = slug(words.name_en or words.name_nb) or "initiative"
-    address = distinct(base_slug, RESERVED | queries.taken_slugs(base_slug))
+    address = distinct_name(base_slug, RESERVED | queries.taken_slugs(base_slug))
     row = Initiative(id=key, slug=address, created_at=now, **asdict(words))
     db.session.add(row)
     audit.record(InitiativeAction.MADE, row, actor=actor, now=now)

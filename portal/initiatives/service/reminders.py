@@ -10,7 +10,7 @@ from portal.extensions import db
 from portal.initiatives import mails as letters
 from portal.initiatives.audit_actions import HelpAction, InitiativeAction
 from portal.initiatives.queries import requests as queries
-from portal.initiatives.service.requests import record
+from portal.initiatives.service.requests import audit_request
 from portal.models import PORTAL, HelpRequest, InitiativeContract, Reminder
 from portal.platform import audit, mail
 from portal.platform.cluster import today
@@ -18,7 +18,7 @@ from portal.platform.cluster import today
 LATE, ENDS = "help.late", "contract.ends"
 
 
-def remind(*, now: datetime) -> None:
+def send_reminder(*, now: datetime) -> None:
     """Write to everybody who is to hear of a day that has passed, or of one that is near."""
     day = today(now=now)
     for request in db.session.scalars(queries.late_requests(today=day).with_for_update()).all():
@@ -48,7 +48,7 @@ def remind_of_answer(request: HelpRequest, *, now: datetime) -> None:
 
     Where nobody can say yes before earlier aid is confirmed, the programme team owes that.
     """
-    record(HelpAction.LATE, request, actor=PORTAL, now=now)
+    audit_request(HelpAction.LATE, request, actor=PORTAL, now=now)
     waiting = queries.people_who_asked(request, now=now)
     owing = {*queries.people_who_answer(request, now=now)}
     if queries.unknown_aid(request, today=today(now=now)):

@@ -12,11 +12,9 @@ from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.core.workflow import Step
 from portal.extensions import db
-from portal.initiatives import mails as letters
-from portal.initiatives import policy, rules
+from portal.initiatives import mails as letters, policy, rules
 from portal.initiatives.audit_actions import HelpAction
-from portal.initiatives.queries import catalogue as catalogue_queries
-from portal.initiatives.queries import requests as queries
+from portal.initiatives.queries import catalogue as catalogue_queries, requests as queries
 from portal.initiatives.queries.requests import RequestedHelp
 from portal.initiatives.service import aid
 from portal.initiatives.workflow import HELP
@@ -57,7 +55,7 @@ NOTED_ANEW = Sentence(
 NOT_DELIVERED = Sentence(N_("You can say how it was once you have it."))
 
 
-def ask(
+def make_request(
     item: CatalogueItem,
     organisation: Organisation,
     requested: RequestedHelp,
@@ -92,7 +90,7 @@ def ask(
         created_at=now,
     )  # fmt: skip
     db.session.add(request)
-    record(HelpAction.ASKED, request, actor=actor, now=now)
+    audit_request(HelpAction.ASKED, request, actor=actor, now=now)
     mail.queue(*letters.request_letters(request, queries.people_who_answer(request, now=now)))
     return request
 
@@ -104,7 +102,7 @@ def lock_unanswered(request: HelpRequest) -> None:
         raise Mistake("answer", ANSWERED)
 
 
-def agree(
+def agree_to_request(
     request: HelpRequest, quantity: int, *, text: str = "", actor: Actor, now: datetime
 ) -> None:
     """Say yes to so many. Where it costs or is aid, somebody who binds the company takes it first.
@@ -123,9 +121,9 @@ def agree(
         request.aid_ore = rules.aid_of(request, quantity)
     db.session.flush()
     promise_aid(request, offers=offers, actor=actor, now=now)
-    write(request, text, actor=actor, now=now)
+    add_message(request, text, actor=actor, now=now)
     action = HelpAction.OFFERED if offers else HelpAction.AGREED
-    record(action, request, step, actor=actor, now=now)
+    audit_request(action, request, step, actor=actor, now=now)
     granted = letters.AGREED if quantity >= request.quantity else letters.AGREED_IN_PART
     words = letters.OFFERED if offers else granted
     notify_company(request, words, text=text, binding=offers, now=now)
@@ -157,7 +155,7 @@ def promise_aid(request: HelpRequest, *, offers: bool, actor: Actor, now: dateti
         if offers:
             aid.hold_help_aid(request, now=now)
         else:
-            aid.grant(request, actor=actor, now=now)
+            aid.grant_agreed_aid(request, actor=actor, now=now)
     except Refused as refusal:
         unknown = without_history(counted_with(request.organisation_id, on=today(now=now)))
         about_many = not unknown and refusal.reason.text != NO_RATE
@@ -171,8 +169,8 @@ def accept_offer(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
         raise Refused(reason)
     step = HELP.make("take", request, actor=actor, now=now)
     request.declared = request.declared or request.aid_ore > 0
-    aid.grant(request, actor=actor, now=now)
-    record(HelpAction.TAKEN, request, step, actor=actor, now=now)
+    aid.grant_agreed_aid(request, actor=actor, now=now)
+    audit_request(HelpAction.TAKEN, request, step, actor=actor, now=now)
     people = queries.people_who_work_on(request, now=now)
     mail.queue(*letters.to_team(request, letters.TAKEN, people))
 
@@ -181,20 +179,20 @@ def ask_company(request: HelpRequest, text: str, *, actor: Actor, now: datetime)
     """Ask the company something before there is an answer."""
     lock_unanswered(request)
     step = HELP.make("question", request, actor=actor, now=now)
-    write(request, text, actor=actor, now=now)
-    record(HelpAction.QUESTIONED, request, step, actor=actor, now=now)
+    add_message(request, text, actor=actor, now=now)
+    audit_request(HelpAction.QUESTIONED, request, step, actor=actor, now=now)
     notify_company(request, letters.QUESTIONED, text=text, now=now)
 
 
-def reply(
+def answer_question(
     request: HelpRequest, text: str, *, version: int | None = None, actor: Actor, now: datetime
 ) -> None:
     """Answer the question, unless another was asked since that `version` was read."""
     if is_asked_anew(request, version):
         raise Mistake("seen_version", READ_LAST_QUESTION)
     step = end_question(request, "reply", actor=actor, now=now)
-    write(request, text, from_us=False, actor=actor, now=now)
-    record(HelpAction.REPLIED, request, step, actor=actor, now=now)
+    add_message(request, text, from_us=False, actor=actor, now=now)
+    audit_request(HelpAction.REPLIED, request, step, actor=actor, now=now)
     people = queries.people_who_answer(request, now=now)
     mail.queue(*letters.to_team(request, letters.REPLIED, people, text=text))
 
@@ -206,7 +204,7 @@ def drop_question(
     if is_asked_anew(request, version):
         raise Refused(ASKED_ANEW)
     step = end_question(request, "drop_question", actor=actor, now=now)
-    record(HelpAction.QUESTION_DROPPED, request, step, actor=actor, now=now)
+    audit_request(HelpAction.QUESTION_DROPPED, request, step, actor=actor, now=now)
 
 
 def is_asked_anew(request: HelpRequest, version: int | None) -> bool:
@@ -225,35 +223,37 @@ def end_question(request: HelpRequest, move: str, *, actor: Actor, now: datetime
     return step
 
 
-def decline(request: HelpRequest, reason: str, *, actor: Actor, now: datetime) -> None:
+def decline_request(request: HelpRequest, reason: str, *, actor: Actor, now: datetime) -> None:
     """Say no, and why."""
     lock_unanswered(request)
-    step = close(request, "decline", reason=reason, actor=actor, now=now)
-    record(HelpAction.DECLINED, request, step, actor=actor, now=now)
+    step = close_request(request, "decline", reason=reason, actor=actor, now=now)
+    audit_request(HelpAction.DECLINED, request, step, actor=actor, now=now)
     notify_company(request, letters.DECLINED, text=reason, now=now)
 
 
 def call_off(request: HelpRequest, reason: str, *, actor: Actor, now: datetime) -> None:
     """Call off a request that was promised or questioned, and say why."""
-    step = close(request, "call_off", reason=reason, actor=actor, now=now)
-    record(HelpAction.CALLED_OFF, request, step, actor=actor, now=now)
+    step = close_request(request, "call_off", reason=reason, actor=actor, now=now)
+    audit_request(HelpAction.CALLED_OFF, request, step, actor=actor, now=now)
     was_offer = request.agreed is not None and rules.needs_signature(request, request.agreed)
     notify_company(request, letters.CALLED_OFF, text=reason, binding=was_offer, now=now)
 
 
-def withdraw(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
+def withdraw_request(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
     """Withdraw a request for the company."""
     people = queries.people_who_work_on(request, now=now)
     was_offer = request.state is HelpState.OFFERED
-    step = close(request, "withdraw", reason="", actor=actor, now=now)
-    record(HelpAction.WITHDRAWN, request, step, actor=actor, now=now)
+    step = close_request(request, "withdraw", reason="", actor=actor, now=now)
+    audit_request(HelpAction.WITHDRAWN, request, step, actor=actor, now=now)
     mail.queue(*letters.to_team(request, letters.WITHDRAWN, people))
     notify_company(
         request, letters.WITHDRAWN_BY_COLLEAGUE, binding=was_offer, but=actor.id, now=now
     )
 
 
-def close(request: HelpRequest, move: str, *, reason: str, actor: Actor, now: datetime) -> Step:
+def close_request(
+    request: HelpRequest, move: str, *, reason: str, actor: Actor, now: datetime
+) -> Step:
     """End a request that brings nothing; what was held or granted for it is free again."""
     lock(request)
     with db.session.no_autoflush:  # constraints hold only once all is set
@@ -264,7 +264,7 @@ def close(request: HelpRequest, move: str, *, reason: str, actor: Actor, now: da
     return step
 
 
-def deliver(
+def note_delivery(
     request: HelpRequest, quantity: int, *, delivered_on: date, actor: Actor, now: datetime
 ) -> None:
     """Note how much a company got and when: it counts as a benefit where its membership has one."""
@@ -277,11 +277,11 @@ def deliver(
     db.session.flush()
     aid.take_back(request, (request.agreed or 0) - quantity, actor=actor, now=now)
     count_as_benefit(request, quantity, delivered_on, actor=actor, now=now)
-    record(HelpAction.DELIVERED, request, step, actor=actor, now=now)
+    audit_request(HelpAction.DELIVERED, request, step, actor=actor, now=now)
     notify_company(request, letters.DELIVERED, now=now)
 
 
-def correct(
+def correct_delivery(
     request: HelpRequest, quantity: int, *, delivered_on: date, version: int | None = None,
     actor: Actor, now: datetime,
 ) -> None:  # fmt: skip
@@ -309,7 +309,7 @@ def correct(
     else:
         aid.take_back(request, -more, actor=actor, now=now)
     count_as_benefit(request, quantity, delivered_on, corrects=last, actor=actor, now=now)
-    record(HelpAction.CORRECTED, request, actor=actor, now=now)
+    audit_request(HelpAction.CORRECTED, request, actor=actor, now=now)
     if more and request.price_ore:
         notify_company(request, letters.CORRECTED, now=now)
 
@@ -335,7 +335,7 @@ def still_deliver(
     if unused:
         grant_again(request, unused, actor=actor, now=now)
     count_as_benefit(request, 0, day, corrects=corrects, actor=actor, now=now)
-    record(HelpAction.CORRECTED, request, step, actor=actor, now=now)
+    audit_request(HelpAction.CORRECTED, request, step, actor=actor, now=now)
     notify_company(request, letters.NOT_DELIVERED, now=now)
 
 
@@ -388,7 +388,7 @@ def count_as_benefit(
         signals.send(signals.HELP_GIVEN, delivery, actor=actor, now=now)
 
 
-def rate(
+def rate_delivery(
     request: HelpRequest, rating: int, *, version: int | None = None, actor: Actor, now: datetime
 ) -> None:
     """Say how good it was, from one to five. It can be said anew."""
@@ -400,10 +400,10 @@ def rate(
     if request.rating is None and version not in {None, request.version}:  # the first settles it
         raise Mistake("rating", NOTED_ANEW)
     request.rating = rating
-    record(HelpAction.RATED, request, actor=actor, now=now)
+    audit_request(HelpAction.RATED, request, actor=actor, now=now)
 
 
-def write(
+def add_message(
     request: HelpRequest, text: str, *, from_us: bool = True, actor: Actor, now: datetime
 ) -> None:
     """Save a message from one side to the other, unless it is empty."""
@@ -433,7 +433,7 @@ def notify_company(
     mail.queue(*letters.to_company(request, words, readers, text=text))
 
 
-def record(
+def audit_request(
     action: HelpAction,
     request: HelpRequest,
     step: Step | None = None,

@@ -10,11 +10,12 @@ from portal.initiatives import policy, rules
 from portal.initiatives.forms.catalogue import EditItemForm, NewItemForm
 from portal.initiatives.forms.requests import AskForm
 from portal.initiatives.presentation import year_rows
-from portal.initiatives.queries import catalogue as queries
-from portal.initiatives.queries import figures
-from portal.initiatives.queries import initiatives as initiative_queries
-from portal.initiatives.service import catalogue as service
-from portal.initiatives.service import requests as request_service
+from portal.initiatives.queries import (
+    catalogue as queries,
+    figures,
+    initiatives as initiative_queries,
+)
+from portal.initiatives.service import catalogue as service, requests as request_service
 from portal.initiatives.views.blueprint import bp
 from portal.models import CatalogueItem, Initiative
 from portal.platform.cluster import today
@@ -88,7 +89,9 @@ def ask(item: CatalogueItem, form: AskForm) -> ResponseReturnValue:
     actor, now = current_actor(), request_time()
     company = queries.own_organisation(UUID(form.organisation_id.data), actor=actor)
     requested, key = form.requested_help(), form.key.data
-    help_request = request_service.ask(item, company, requested, key=key, actor=actor, now=now)
+    help_request = request_service.make_request(
+        item, company, requested, key=key, actor=actor, now=now
+    )
     flash(_("They have it. You get an answer by the day that stands below."), "good")
     return redirect(url_for(".help_request", id=help_request.id))
 
@@ -97,17 +100,17 @@ def ask(item: CatalogueItem, form: AskForm) -> ResponseReturnValue:
 @signed_in(may=policy.programme_staff, form=NewItemForm)
 def add_office_item(form: NewItemForm) -> ResponseReturnValue:
     """Offer something of the office's own."""
-    return add(None, form)
+    return add_from_form(None, form)
 
 
 @bp.route("/<slug>/catalogue/new", methods=["GET", "POST"])
 @allows(policy.leads_initiative, on=initiative_queries.initiative, form=NewItemForm)
 def add_item(initiative: Initiative, form: NewItemForm) -> ResponseReturnValue:
     """Offer something of an initiative."""
-    return add(initiative, form)
+    return add_from_form(initiative, form)
 
 
-def add(initiative: Initiative | None, form: NewItemForm) -> ResponseReturnValue:
+def add_from_form(initiative: Initiative | None, form: NewItemForm) -> ResponseReturnValue:
     """Add an item to the catalogue."""
     if not form.accepted:
         return form.page("initiatives/edit_item.html", item=None, initiative=initiative)

@@ -16,9 +16,11 @@ from portal.initiatives.forms.initiatives import (
     PartnerForm,
 )
 from portal.initiatives.presentation import year_rows
-from portal.initiatives.queries import catalogue as catalogue_queries
-from portal.initiatives.queries import figures
-from portal.initiatives.queries import initiatives as queries
+from portal.initiatives.queries import (
+    catalogue as catalogue_queries,
+    figures,
+    initiatives as queries,
+)
 from portal.initiatives.service import initiatives as service
 from portal.initiatives.views.blueprint import bp
 from portal.initiatives.workflow import INITIATIVE

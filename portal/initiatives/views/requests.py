@@ -127,9 +127,9 @@ def answer(help_request: HelpRequest, form: AnswerForm) -> ResponseReturnValue:
         )
     actor, now, text = current_actor(), request_time(), form.text.data or ""
     if form.answer.data is Answer.YES:
-        service.agree(help_request, form.quantity.data, text=text, actor=actor, now=now)
+        service.agree_to_request(help_request, form.quantity.data, text=text, actor=actor, now=now)
     elif form.answer.data is Answer.NO:
-        service.decline(help_request, text, actor=actor, now=now)
+        service.decline_request(help_request, text, actor=actor, now=now)
     else:
         service.ask_company(help_request, text, actor=actor, now=now)
     flash_told(help_request, _("They have your answer."))
@@ -164,7 +164,7 @@ def deliver(help_request: HelpRequest, form: DeliverForm) -> ResponseReturnValue
     if not form.accepted:
         return form.page("initiatives/deliver.html", help_request=help_request, closed=None)
     quantity, day = form.quantity.data, form.delivered_on.data
-    service.deliver(
+    service.note_delivery(
         help_request, quantity, delivered_on=day, actor=current_actor(), now=request_time()
     )
     flash(_("Noted. The company is asked how it was."), "good")
@@ -183,7 +183,9 @@ def correct(help_request: HelpRequest, form: CorrectForm) -> ResponseReturnValue
         return form.page("initiatives/deliver.html", help_request=help_request, closed=closed)
     quantity, day, version = form.quantity.data, form.delivered_on.data, form.edited_version.data
     actor, now = current_actor(), request_time()
-    service.correct(help_request, quantity, delivered_on=day, version=version, actor=actor, now=now)
+    service.correct_delivery(
+        help_request, quantity, delivered_on=day, version=version, actor=actor, now=now
+    )
     flash(_("Saved."))
     return back_to(help_request)
 
@@ -195,7 +197,9 @@ def reply(help_request: HelpRequest, form: ReplyForm) -> ResponseReturnValue:
     if not form.accepted:
         return render_request(help_request, form)
     text, version = form.text.data or "", form.seen_version.data
-    service.reply(help_request, text, version=version, actor=current_actor(), now=request_time())
+    service.answer_question(
+        help_request, text, version=version, actor=current_actor(), now=request_time()
+    )
     flash(_("They have your answer."), "good")
     return back_to(help_request)
 
@@ -227,7 +231,7 @@ def take(help_request: HelpRequest, form: TakeForm) -> ResponseReturnValue:
 @allows(policy.is_of_requester, on=queries.help_request)
 def withdraw(help_request: HelpRequest) -> ResponseReturnValue:
     """Withdraw a request for the company."""
-    service.withdraw(help_request, actor=current_actor(), now=request_time())
+    service.withdraw_request(help_request, actor=current_actor(), now=request_time())
     flash(_("It is withdrawn, and they know."))
     return back_to(help_request)
 
@@ -239,6 +243,8 @@ def rate(help_request: HelpRequest, form: RateForm) -> ResponseReturnValue:
     if not form.accepted:
         return render_request(help_request, form)
     rating, version = form.rating.data, form.seen_version.data
-    service.rate(help_request, rating, version=version, actor=current_actor(), now=request_time())
+    service.rate_delivery(
+        help_request, rating, version=version, actor=current_actor(), now=request_time()
+    )
     flash(_("Thank you. They see it, and so do we."), "good")
     return back_to(help_request)

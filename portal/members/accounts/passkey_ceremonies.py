@@ -119,7 +119,7 @@ def challenge_of_browser(*, now: datetime) -> bytes:
 def consume_challenge(challenge: bytes) -> None:
     """Mark a challenge as used, also for copies of the cookie. Raises InvalidCredential."""
     if not throttle.LIMITER.hit(
-        throttle.item(ONCE), CHALLENGE, tokens.digest(encode_bytes(challenge))
+        throttle.parse_limit(ONCE), CHALLENGE, tokens.digest(encode_bytes(challenge))
     ):
         raise InvalidCredential(TOO_LATE)
 

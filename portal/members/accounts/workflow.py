@@ -2,8 +2,7 @@
 
 from portal.core.wording import N_
 from portal.core.workflow import Move, Workflow
-from portal.members.accounts import policy
-from portal.members.accounts import policy as accounts_policy
+from portal.members.accounts import policy, policy as accounts_policy
 from portal.models import (
     Actor,
     FactorRemoval,

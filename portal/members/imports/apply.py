@@ -231,12 +231,12 @@ def apply_role(
     """Give a person their place in an organisation; another that they had there ends."""
     before = affiliations.live_affiliation(person.id, organisation.id)
     if before is None:
-        affiliations.affiliate(
+        affiliations.affiliate_person(
             person, organisation, role=role, title=title, quiet=True, actor=actor, now=now
         )
         return
     if before.role is not role:
-        row = affiliations.grant(
+        row = affiliations.grant_role(
             person, organisation, role=role, title=title, quiet=True, actor=actor, now=now
         )
     else:
@@ -248,8 +248,8 @@ def apply_role(
 
 def change_title(before: Affiliation, title: str, *, actor: Actor, now: datetime) -> Affiliation:
     """Replace an affiliation by one with the same role and another title."""
-    affiliations.lock(before.organisation_id)
-    affiliations.close(before, actor=actor, now=now)
+    affiliations.lock_organisation(before.organisation_id)
+    affiliations.close_affiliation(before, actor=actor, now=now)
     row = Affiliation(
         person_id=before.person_id,
         organisation_id=before.organisation_id,
@@ -276,7 +276,7 @@ def apply_membership(
         tier = db.session.scalars(select(MembershipTier).filter_by(code=each.code)).one()
         span = {"from_on": each.from_on, "to_on": each.to_on}
         if row and not memberships.has_lost_number(memberships.periods_of(row), each.from_on):
-            memberships.renew(row, tier, **span, actor=actor, now=now)
+            memberships.renew_membership(row, tier, **span, actor=actor, now=now)
         else:
             old = row
             row = memberships.start_membership(organisation, tier, **span, actor=actor, now=now)

@@ -6,8 +6,7 @@ from functools import partial
 from typing import Any, ClassVar, Self
 
 from flask import request
-from flask_babel import gettext
-from flask_babel import lazy_gettext as _
+from flask_babel import gettext, lazy_gettext as _
 from flask_wtf.file import FileRequired
 from wtforms import BooleanField, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice

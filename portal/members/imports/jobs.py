@@ -14,7 +14,7 @@ from portal.platform.database import transaction
 @jobs.job(service.CHECK)
 def check_import(list_id: str, round: int) -> None:
     """Find what each row of a list would do."""
-    service.check(UUID(list_id), round, now=clock.now())
+    service.check_rows(UUID(list_id), round, now=clock.now())
 
 
 @jobs.job(service.WRITE)
@@ -39,4 +39,4 @@ def invite_people(actor_id: str) -> None:
 def forget_imports() -> None:
     """Remove what old lists hold of people."""
     with transaction():
-        service.forget(now=clock.now())
+        service.clear_old_imports(now=clock.now())

@@ -78,7 +78,9 @@ INVITATION_BATCH = 20
 INVITATION_VALID = timedelta(days=14)
 
 
-def upload(table: Table, *, key: UUID | None = None, actor: Actor, now: datetime) -> MemberImport:
+def upload_list(
+    table: Table, *, key: UUID | None = None, actor: Actor, now: datetime
+) -> MemberImport:
     """Take a list in, with a guess which row holds its headings and what stands in its columns."""
     if not policy.membership_staff(actor):
         raise NotAllowed
@@ -142,7 +144,7 @@ def reset_progress(row: MemberImport, *, now: datetime) -> None:
     row.first_confirmed_by_id = None
 
 
-def match(
+def match_columns(
     row: MemberImport,
     columns: Mapping[str, int],
     defaults: Settings,
@@ -160,7 +162,7 @@ def match(
     audit.record(ImportAction.MATCHED, row, actor=actor, now=now, about=AuditContext(step=step))
 
 
-def check(list_id: UUID, round: int, *, now: datetime) -> None:
+def check_rows(list_id: UUID, round: int, *, now: datetime) -> None:
     """Plan every row and store the verdicts part by part; nothing else is written.
 
     The register of companies is asked before, while no transaction is open.
@@ -245,7 +247,7 @@ def count_unrepresented(plans: Sequence[Plan]) -> int:
     return sum(1 for each in companies if each.has_nobody)
 
 
-def confirm(row: MemberImport, version: int | None, *, actor: Actor, now: datetime) -> bool:
+def confirm_import(row: MemberImport, version: int | None, *, actor: Actor, now: datetime) -> bool:
     """Have a list written as its preview says; return whether writing has begun.
 
     Where it makes members of a tier that takes two approvals, the first confirmation is only
@@ -286,7 +288,7 @@ def enqueue_writing(list_id: UUID, part: int) -> None:
     jobs.enqueue(WRITE, {"list_id": str(list_id), "part": part}, key=f"{WRITE}:{list_id}:{part}")
 
 
-def discard(row: MemberImport, *, actor: Actor, now: datetime) -> None:
+def discard_import(row: MemberImport, *, actor: Actor, now: datetime) -> None:
     """Throw a list away before it is written, with all that it holds."""
     step = IMPORT.make("discard", row, actor=actor, now=now)
     row.moved_at = now
@@ -300,7 +302,7 @@ def forget_rows(row: MemberImport) -> None:
     row.defaults = {key: value for key, value in row.defaults.items() if key != "unconfirmed"}
 
 
-def forget(*, now: datetime) -> None:
+def clear_old_imports(*, now: datetime) -> None:
     """Remove what lists of long ago hold, and throw away those that nobody confirmed."""
     old = select(MemberImport).where(
         MemberImport.moved_at < now - RETENTION, MemberImport.state != ImportState.DISCARDED
@@ -309,7 +311,7 @@ def forget(*, now: datetime) -> None:
         if row.state is ImportState.DONE:
             forget_rows(row)
         elif row.state is not ImportState.WRITING:
-            discard(row, actor=PORTAL, now=now)
+            discard_import(row, actor=PORTAL, now=now)
 
 
 def invite_people(*, actor: Actor) -> None:

@@ -7,8 +7,7 @@ from flask_babel import gettext as _
 from portal.members.accounts import policy as accounts_policy
 from portal.members.accounts.approval_messages import first_approval_message
 from portal.members.blueprint import bp
-from portal.members.imports import exports as imports_exports
-from portal.members.imports import policy, queries, rules, service
+from portal.members.imports import exports as imports_exports, policy, queries, rules, service
 from portal.members.imports.forms import ColumnsForm, ConfirmForm, ImportForm
 from portal.members.imports.plan.preview import preview_row
 from portal.members.imports.reader.layout import find_other_contacts, find_unused_names
@@ -39,7 +38,7 @@ def new_import(form: ImportForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("members/import_new.html")
     key, actor = form.key.data, current_actor()
-    row = service.upload(form.file.upload, key=key, actor=actor, now=request_time())
+    row = service.upload_list(form.file.upload, key=key, actor=actor, now=request_time())
     return redirect(url_for(".import_columns", id=row.id))
 
 
@@ -60,7 +59,7 @@ def import_columns(row: MemberImport, form: ColumnsForm) -> ResponseReturnValue:
     if form.moves_header:
         service.move_header(row, form.header.data, form.defaults(), actor=actor, now=now)
         return redirect(url_for(".import_columns", id=row.id))
-    service.match(row, form.columns(), form.defaults(), actor=actor, now=now)
+    service.match_columns(row, form.columns(), form.defaults(), actor=actor, now=now)
     return redirect(url_for(".member_import", id=row.id))
 
 
@@ -97,7 +96,7 @@ def confirm_import(row: MemberImport, form: ConfirmForm) -> ResponseReturnValue:
     if not form.accepted:
         return redirect(url_for(".member_import", id=row.id))
     before = row.first_confirmed_by
-    if not service.confirm(
+    if not service.confirm_import(
         row, form.edited_version.data, actor=current_actor(), now=request_time()
     ):
         flash(first_approval_message(before))
@@ -108,7 +107,7 @@ def confirm_import(row: MemberImport, form: ConfirmForm) -> ResponseReturnValue:
 @allows(policy.manages_import, on=queries.member_import, form=Form)
 def discard_import(row: MemberImport, form: Form) -> ResponseReturnValue:
     """Throw a list away before it is written."""
-    service.discard(row, actor=current_actor(), now=request_time())
+    service.discard_import(row, actor=current_actor(), now=request_time())
     flash(_("The list is thrown away. Nothing of it was written."))
     return redirect(url_for(".imports"))
 

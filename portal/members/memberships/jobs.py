@@ -36,7 +36,7 @@ def run_in_parts(run_id: str, name: str, part: RunBatch) -> None:
 @jobs.job(renewals.GATHER)
 def gather_renewals(run_id: str) -> None:
     """Look up the members of a run."""
-    run_in_parts(run_id, renewals.GATHER, renewals.gather)
+    run_in_parts(run_id, renewals.GATHER, renewals.gather_members)
 
 
 @jobs.job(renewals.RENEW)
@@ -61,10 +61,10 @@ def announce_status_changes() -> None:
 
 
 ROUNDS = (
-    (application_reminders.to_remind, application_reminders.remind),
-    (application_reminders.to_lapse, application_reminders.lapse),
-    (application_reminders.to_resume, application_reminders.resume),
-    (lapse_reminders.to_remind, lapse_reminders.remind),
+    (application_reminders.to_remind, application_reminders.remind_applicants),
+    (application_reminders.to_lapse, application_reminders.lapse_application),
+    (application_reminders.to_resume, application_reminders.resume_deferred),
+    (lapse_reminders.to_remind, lapse_reminders.remind_of_lapse),
 )
 
 

@@ -2,8 +2,7 @@
 
 from portal.core.wording import N_
 from portal.core.workflow import Move, Workflow
-from portal.members.memberships import policy
-from portal.members.memberships import policy as memberships_policy
+from portal.members.memberships import policy, policy as memberships_policy
 from portal.members.memberships.rules import applications, periods
 from portal.models import (
     OPEN_JOINING,
@@ -11,6 +10,7 @@ from portal.models import (
     EnquiryState,
     Exclusion,
     ExclusionState,
+    JoiningState as S,
     MembershipApplication,
     MembershipEnquiry,
     RenewalRun,
@@ -18,7 +18,6 @@ from portal.models import (
     TierRequest,
     TierRequestState,
 )
-from portal.models import JoiningState as S
 
 EXCLUSION: Workflow[Exclusion, Actor] = Workflow(
     Move(

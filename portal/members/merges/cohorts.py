@@ -24,7 +24,7 @@ SECOND_PLACE = Sentence(
 )  # fmt: skip
 
 
-def check(survivor: Organisation, duplicate: Organisation) -> None:
+def check_offers(survivor: Organisation, duplicate: Organisation) -> None:
     """Refuse a merge after which an offer would hold a place that nobody can take."""
     for one, other in ((survivor, duplicate), (duplicate, survivor)):
         taken = union(select_places(other), select_offers(other))

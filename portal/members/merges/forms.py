@@ -4,15 +4,14 @@ from collections.abc import Mapping
 from typing import Self
 from uuid import UUID
 
-from flask_babel import gettext
-from flask_babel import lazy_gettext as _
+from flask_babel import gettext, lazy_gettext as _
 from wtforms import BooleanField, Field, SelectField
 from wtforms.validators import InputRequired, StopValidation
 
 from portal.core.addresses import email_address
 from portal.extensions import db
 from portal.members.accounts.forms.fields import line_field, text_field
-from portal.members.accounts.queries.email_owners import holder
+from portal.members.accounts.queries.email_owners import address_owner
 from portal.members.merges import queries
 from portal.models import Organisation, Person
 from portal.models.members.merges import have_own_numbers
@@ -70,7 +69,7 @@ class MergePersonForm(MergeForm):
         """Return the account that is chosen, or has the address."""
         if self.other.data:
             return db.session.get(Person, UUID(self.other.data))
-        return holder(self.called.data or "")
+        return address_owner(self.called.data or "")
 
 
 class MergeOrganisationForm(MergeForm):

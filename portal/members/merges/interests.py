@@ -48,7 +48,7 @@ AWAITS_COUNT = Sentence(
 MILDEST_FIRST = (ConflictState.CLEARED, ConflictState.OPEN, ConflictState.UPHELD)
 
 
-def check(survivor: Person, duplicate: Person) -> None:
+def check_interests(survivor: Person, duplicate: Person) -> None:
     """Refuse a merge after which somebody would judge twice, or in their own cause."""
     own = select_reviews(survivor).where(Review.state != ReviewState.VOID)
     # What the account that goes has not handed in will never count.

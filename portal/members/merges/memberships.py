@@ -11,9 +11,9 @@ from portal.extensions import db
 from portal.members.audit_actions import MemberAction
 from portal.members.memberships.service.memberships import (
     add_period,
+    audit_membership,
     end_membership,
     lock_membership,
-    record,
 )
 from portal.members.organisations.rules.memberships import status
 from portal.models import (
@@ -40,7 +40,9 @@ def unite_memberships(
         lock_membership(membership, now=now)
     for period in periods_to_carry(ending, going_on, day=day):
         add_period(going_on, period.tier, (period.from_on, period.to_on))
-        record(MemberAction.MEMBERSHIP_RENEWED, going_on, tier=period.tier, actor=actor, now=now)
+        audit_membership(
+            MemberAction.MEMBERSHIP_RENEWED, going_on, tier=period.tier, actor=actor, now=now
+        )
     end_membership(ending, day, reason=EndReason.MERGED, actor=actor, now=now)
 
 

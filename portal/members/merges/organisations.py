@@ -87,7 +87,7 @@ def check(survivor: Organisation, duplicate: Organisation) -> None:
     further = or_(Application.state == ApplicationState.OFFERED, only_sent)
     if db.session.scalar(select_ending_applications(survivor, duplicate).where(further).limit(1)):
         raise Refused(FURTHER)
-    cohorts.check(survivor, duplicate)
+    cohorts.check_offers(survivor, duplicate)
 
 
 def require_no_applicant(survivor: Organisation, duplicate: Organisation) -> None:
@@ -128,19 +128,21 @@ def merge(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now:
     readers = people_to_notify(duplicate.id, true(), now=now)
     mail.queue(*organisations_merged(survivor, duplicate, readers, now=now))
     with signals.around(signals.ROLES_CHANGING, duplicate.id, now=now):
-        absorb(survivor, duplicate, actor=actor, now=now)
+        absorb_duplicate(survivor, duplicate, actor=actor, now=now)
         db.session.flush()
         db.session.expire_all()  # rows were moved by statements, and the watchers read them again
 
 
-def absorb(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now: datetime) -> None:
+def absorb_duplicate(
+    survivor: Organisation, duplicate: Organisation, *, actor: Actor, now: datetime
+) -> None:
     """End what the duplicate cannot keep, and move the rest to the survivor."""
     roles.end_roles(survivor, duplicate, actor=actor, now=now)
     roles.lapse_requests(survivor, duplicate, actor=actor, now=now)
     revoke_invitations(duplicate, actor=actor, now=now)
     revoke_figure_links(duplicate)
     unite_memberships(survivor, duplicate, actor=actor, now=now)
-    identity_proposals.replace(duplicate, actor=actor, now=now)
+    identity_proposals.supersede_proposal(duplicate, actor=actor, now=now)
     successions.cancel_successions(Succession.organisation_id == duplicate.id, actor=actor, now=now)
     unite_partners(survivor, duplicate)
     if reopens_aid_history(survivor, duplicate):

@@ -48,7 +48,7 @@ def check(survivor: Person, duplicate: Person) -> None:
     )
     if db.session.scalar(under_way.limit(1)):
         raise Refused(UNDER_WAY)
-    interests.check(survivor, duplicate)
+    interests.check_interests(survivor, duplicate)
 
 
 def merge(survivor: Person, duplicate: Person, *, actor: Actor, now: datetime) -> None:

@@ -46,7 +46,7 @@ def pair_after(row: Affiliation | JoinRequest, survivor: Mergeable) -> tuple[Per
 def end_roles(survivor: Mergeable, duplicate: Mergeable, *, actor: Actor, now: datetime) -> None:
     """End every role of the duplicate; who has none at the survivor asks to join."""
     for row in live_roles(duplicate):
-        affiliations.lock(row.organisation_id)
+        affiliations.lock_organisation(row.organisation_id)
         person, organisation_id = pair_after(row, survivor)
         own = affiliations.live_affiliation(person.id, organisation_id)
         covered = organisation_id == survivor.id or (own and row.role in COVERS[own.role])

@@ -33,7 +33,9 @@ WORKS_HERE = Sentence(
 YOURS = Sentence(N_("You are one of the two, or belong to one. A colleague decides."))
 
 
-def propose(survivor: T, duplicate: T, reason: str, *, actor: Actor, now: datetime) -> MergeRecord:
+def propose_merge(
+    survivor: T, duplicate: T, reason: str, *, actor: Actor, now: datetime
+) -> MergeRecord:
     """Propose that one becomes a part of another. What would move is counted and kept."""
     if survivor.id == duplicate.id:
         raise Mistake("called", SAME)
@@ -45,7 +47,7 @@ def propose(survivor: T, duplicate: T, reason: str, *, actor: Actor, now: dateti
     row = MergeRecord(**pair, reason=reason, proposed_by_id=actor.id, created_at=now, moved={})
     if not policy.may_propose(actor, row):
         raise NotAllowed(YOURS)
-    check(survivor, duplicate)
+    check_merge(survivor, duplicate)
     row.counted = preview_merge(survivor, duplicate, now=now)
     db.session.add(row)
     about = AuditContext(internal=True, details={"kept": str(survivor.id)})
@@ -68,7 +70,7 @@ def lock_rows(*ids: UUID) -> None:
     db.session.execute(rows.with_for_update()).all()
 
 
-def check(survivor: Mergeable, duplicate: Mergeable) -> None:
+def check_merge(survivor: Mergeable, duplicate: Mergeable) -> None:
     """Refuse what cannot be brought together now."""
     if survivor.merged_into_id or duplicate.merged_into_id:
         raise Refused(GONE)
@@ -96,7 +98,7 @@ def has_changed(row: MergeRecord, seen_version: int | None) -> bool:
     return row.state is MergeState.PROPOSED and seen_version not in (None, row.version)
 
 
-def approve(row: MergeRecord, *, actor: Actor, now: datetime) -> bool:
+def approve_merge(row: MergeRecord, *, actor: Actor, now: datetime) -> bool:
     """Bring the two together, at once and all of it; return whether that is done.
 
     Where whoever proposed it may not do so any more, whoever agrees proposes it anew.
@@ -114,8 +116,8 @@ def approve(row: MergeRecord, *, actor: Actor, now: datetime) -> bool:
     if not still_counts(row.proposed_by_id, policy.may_propose, row, now=now):
         propose_anew(row, actor=actor, now=now)
         return False
-    answer(row, "approve", MemberAction.MERGED, actor=actor, now=now)
-    check(survivor, duplicate)
+    close_merge(row, "approve", MemberAction.MERGED, actor=actor, now=now)
+    check_merge(survivor, duplicate)
     before = {"kept": count_references(survivor), "lost": count_references(duplicate)}
     row.counted = {**row.counted, "rows": count_moving(survivor, duplicate)}
     (people if row.of_people else organisations).merge(survivor, duplicate, actor=actor, now=now)
@@ -132,17 +134,17 @@ def propose_anew(row: MergeRecord, *, actor: Actor, now: datetime) -> None:
     audit.record(MemberAction.MERGE_PROPOSED, row, actor=actor, now=now, about=about)
 
 
-def decline(row: MergeRecord, reason: str, *, actor: Actor, now: datetime) -> None:
+def decline_merge(row: MergeRecord, reason: str, *, actor: Actor, now: datetime) -> None:
     """Keep the two apart."""
-    answer(row, "decline", MemberAction.MERGE_DECLINED, note=reason, actor=actor, now=now)
+    close_merge(row, "decline", MemberAction.MERGE_DECLINED, note=reason, actor=actor, now=now)
 
 
-def withdraw(row: MergeRecord, *, actor: Actor, now: datetime) -> None:
+def withdraw_merge(row: MergeRecord, *, actor: Actor, now: datetime) -> None:
     """Take the proposal back."""
-    answer(row, "withdraw", MemberAction.MERGE_WITHDRAWN, actor=actor, now=now)
+    close_merge(row, "withdraw", MemberAction.MERGE_WITHDRAWN, actor=actor, now=now)
 
 
-def answer(
+def close_merge(
     row: MergeRecord,
     move: str,
     action: MemberAction,

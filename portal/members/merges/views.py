@@ -51,7 +51,9 @@ def merge_organisation(
 
 def propose_merge(survivor: T, duplicate: T, reason: str) -> ResponseReturnValue:
     """Keep the proposal, and show what it would do."""
-    row = service.propose(survivor, duplicate, reason, actor=current_actor(), now=request_time())
+    row = service.propose_merge(
+        survivor, duplicate, reason, actor=current_actor(), now=request_time()
+    )
     flash(_("Proposed. A second member of the staff looks at it and decides."))
     return redirect(url_for(".merge", id=row.id))
 
@@ -89,7 +91,7 @@ def approve_merge(row: MergeRecord, form: Form) -> ResponseReturnValue:
         flash(_("The two have changed since this was proposed. Read it once more."), "warning")
         return redirect(url_for(".merge", id=row.id))
     before = row.proposed_by
-    done = service.approve(row, actor=current_actor(), now=request_time())
+    done = service.approve_merge(row, actor=current_actor(), now=request_time())
     flash(_("The two are one now.") if done else first_approval_message(before))
     return redirect(url_for(".merge", id=row.id))
 
@@ -100,7 +102,7 @@ def decline_merge(row: MergeRecord, form: KeepApartForm) -> ResponseReturnValue:
     """Keep the two apart."""
     if not form.accepted:
         return show_merge(row, form)
-    service.decline(row, form.reason.data or "", actor=current_actor(), now=request_time())
+    service.decline_merge(row, form.reason.data or "", actor=current_actor(), now=request_time())
     flash(_("The two stay apart."))
     return redirect(url_for(".merge", id=row.id))
 
@@ -109,6 +111,6 @@ def decline_merge(row: MergeRecord, form: KeepApartForm) -> ResponseReturnValue:
 @allows(policy.withdraws_merge, on=queries.merge, form=Form)
 def withdraw_merge(row: MergeRecord, form: Form) -> ResponseReturnValue:
     """Take the proposal back."""
-    service.withdraw(row, actor=current_actor(), now=request_time())
+    service.withdraw_merge(row, actor=current_actor(), now=request_time())
     flash(_("You have taken it back."))
     return redirect(url_for(".merges"))

@@ -17,8 +17,8 @@ from portal.members.organisations.views import (
     people,
     people_visibility,
     staff_organisations,
+    successions as succession_views,
 )
-from portal.members.organisations.views import successions as succession_views
 from portal.platform import audit
 from portal.web.panels import AdminEntry
 

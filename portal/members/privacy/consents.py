@@ -25,7 +25,7 @@ def why_not_again(revision: PageRevision) -> Sentence | None:
     return ANNOUNCED if db.session.scalar(existing) else None
 
 
-def announce(
+def announce_text(
     revision: PageRevision, *, summary_en: str, summary_nb: str, actor: Actor, now: datetime
 ) -> MaterialChange:
     """Ask everybody to accept a text as it stands now, saying what is new in it."""
@@ -46,7 +46,7 @@ def announce(
     return row
 
 
-def accept(revision_ids: Collection[UUID], *, actor: Actor, now: datetime) -> None:
+def accept_texts(revision_ids: Collection[UUID], *, actor: Actor, now: datetime) -> None:
     """Accept the texts as they were shown, each in a version of its own, while they stand."""
     require_current_texts(revision_ids)
     person = db.session.get_one(Person, actor.id, with_for_update=True)

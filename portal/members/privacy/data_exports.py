@@ -61,7 +61,7 @@ def request_export(*, actor: Actor, now: datetime) -> PersonalExport:
     """Ask for a copy of one's own data; while one is being made, that is it."""
     person = db.session.get_one(Person, actor.id, with_for_update=True)
     require_few_exports(person)
-    row = begin(person, now=now)
+    row = begin_export(person, now=now)
     audit.record(PrivacyAction.COPY_ASKED, row, actor=actor, now=now)
     return row
 
@@ -75,7 +75,7 @@ def require_few_exports(person: Person) -> None:
         raise Refused(ENOUGH)
 
 
-def begin(person: Person, *, now: datetime) -> PersonalExport:
+def begin_export(person: Person, *, now: datetime) -> PersonalExport:
     """Create an export and enqueue its job. The caller checks rights."""
     under_way = select(PersonalExport).where(
         PersonalExport.person_id == person.id, PersonalExport.state == ExportState.WAITING
@@ -206,7 +206,7 @@ def finish_export(id: UUID, content: bytes) -> None:
         mail.queue(mails.copy_ready(person, row, now=clock.now()))
 
 
-def forget(row: PersonalExport, *, now: datetime) -> None:
+def delete_file(row: PersonalExport, *, now: datetime) -> None:
     """Delete the file of an export; its row stays."""
     file = db.session.get_one(StoredFile, row.file_id)
     with db.session.no_autoflush:

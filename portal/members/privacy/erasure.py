@@ -20,7 +20,7 @@ from portal.members.organisations.service import affiliations
 from portal.members.privacy import data_exports, mails, policy
 from portal.members.privacy.audit_actions import PrivacyAction
 from portal.members.privacy.queries import namesakes, requests
-from portal.members.privacy.service import check_anew, close, record
+from portal.members.privacy.service import audit_request, check_anew, close_request
 from portal.members.privacy.workflow import PERSON
 from portal.models import (
     Actor,
@@ -69,7 +69,7 @@ def reason_against_erasure(person: Person, *, now: datetime) -> Sentence | None:
     return Sentence(ALONE.text, {"names": ", ".join(names)}) if names else None
 
 
-def erase(row: PrivacyRequest, answer: str, *, actor: Actor, now: datetime) -> bool:
+def erase_person(row: PrivacyRequest, answer: str, *, actor: Actor, now: datetime) -> bool:
     """Erase whom a request is about: by another than the one who checked who asks.
 
     Return whether that is done. Where the first may not handle requests any more, who asks is
@@ -85,13 +85,15 @@ def erase(row: PrivacyRequest, answer: str, *, actor: Actor, now: datetime) -> b
         return False
     lock_account(row.person_id)
     for place in requests.live_affiliations(row.person_id):
-        affiliations.lock(place.organisation_id)  # before the person, as when a role is given
+        affiliations.lock_organisation(
+            place.organisation_id
+        )  # before the person, as when a role is given
     person = db.session.get_one(Person, row.person_id, with_for_update=True)
     if reason := reason_against_erasure(person, now=now):
         raise Refused(reason)
     goodbye = mails.farewell(person, answer, categories_kept(row))
-    close(row, "finish", "", actor=actor, now=now)  # the answer is in the letter alone
-    wipe(person, goodbye=goodbye, actor=actor, now=now)
+    close_request(row, "finish", "", actor=actor, now=now)  # the answer is in the letter alone
+    wipe_identity(person, goodbye=goodbye, actor=actor, now=now)
     details = {"request": str(row.id)}
     audit.record(
         PrivacyAction.ERASED, person, actor=actor, now=now, about=AuditContext(details=details)
@@ -105,7 +107,7 @@ def categories_kept(row: PrivacyRequest) -> list[personal_data.DataCategory]:
     return [each for each in held if each.on_erasure is not personal_data.Erasure.DELETED]
 
 
-def wipe(
+def wipe_identity(
     person: Person,
     *,
     goodbye: mail.Letter | None = None,
@@ -135,8 +137,8 @@ def wipe(
 def withdraw_requests(person: Person, *, actor: Actor, now: datetime) -> None:
     """Close what else somebody asked, in their name: nobody is left to answer."""
     for row in requests.open_requests_of(person.id):
-        close(row, "withdraw", "", actor=owner_as_actor(person), now=now)
-        record(PrivacyAction.WITHDRAWN, row, actor=actor, now=now)
+        close_request(row, "withdraw", "", actor=owner_as_actor(person), now=now)
+        audit_request(PrivacyAction.WITHDRAWN, row, actor=actor, now=now)
 
 
 def wipe_account(person: Person, *, by_name: bool = True, actor: Actor, now: datetime) -> None:

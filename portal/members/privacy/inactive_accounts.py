@@ -159,5 +159,5 @@ def anonymise_people(keys: Sequence[UUID], *, now: datetime) -> None:
         if not db.session.scalar(select_unanswered(now=now).where(Person.id == key)):
             continue  # they came back after the list was read
         goodbye, by_name = mails.inactivity_farewell(person), not has_namesake(person)
-        erasure.wipe(person, goodbye=goodbye, by_name=by_name, actor=PORTAL, now=now)
+        erasure.wipe_identity(person, goodbye=goodbye, by_name=by_name, actor=PORTAL, now=now)
         audit.record(PrivacyAction.DORMANT_CLEARED, person, actor=PORTAL, now=now)

@@ -21,7 +21,7 @@ def make_copy(copy: str) -> None:
 
 
 @jobs.job(retention_runs.CLEAR)
-def clear(run: str, part: int) -> None:
+def run_retention(run: str, part: int) -> None:
     """Carry out a retention run batch by batch; a new job does what is left."""
     name, next_part = retention_runs.CLEAR, {"run": run, "part": part + 1}
     run_batches(

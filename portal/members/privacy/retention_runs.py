@@ -9,7 +9,7 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.policy import administrator
 from portal.members.privacy.audit_actions import PrivacyAction
-from portal.members.privacy.retention.batches import clear_batch, count
+from portal.members.privacy.retention.batches import clear_batch, count_due
 from portal.members.privacy.retention.rules import BY_KEY, NIGHTLY, RULES
 from portal.members.privacy.rules import outdated_count
 from portal.members.privacy.workflow import CLEARING
@@ -35,7 +35,7 @@ def count_all(rules: Sequence[str], *, actor: Actor, now: datetime) -> Retention
 
 def create_run(rules: Sequence[str], *, actor: Actor, now: datetime) -> RetentionRun:
     """Create a run with the count of rows due by some rules."""
-    tallies = {key: {"due": count(BY_KEY[key], now=now), "done": 0} for key in rules}
+    tallies = {key: {"due": count_due(BY_KEY[key], now=now), "done": 0} for key in rules}
     row = RetentionRun(
         rules=list(rules),
         tallies=tallies,
@@ -57,7 +57,7 @@ def run_audit_context(row: RetentionRun) -> AuditContext:
     return AuditContext(details={"tallies": row.tallies}, internal=True)
 
 
-def start(row: RetentionRun, *, actor: Actor, now: datetime) -> None:
+def start_run(row: RetentionRun, *, actor: Actor, now: datetime) -> None:
     """Start a run; it also clears what became due since the count."""
     with db.session.no_autoflush:
         CLEARING.make("run", row, actor=actor, now=now)
@@ -97,7 +97,7 @@ def clear_next_batch(id: UUID, *, now: datetime) -> bool:
 
 def start_nightly_run(*, now: datetime) -> None:
     """Begin the nightly run, if anything is due."""
-    if not any(count(BY_KEY[key], now=now) for key in NIGHTLY):
+    if not any(count_due(BY_KEY[key], now=now) for key in NIGHTLY):
         return
     row = create_run(NIGHTLY, actor=PORTAL, now=now)
-    start(row, actor=PORTAL, now=now)
+    start_run(row, actor=PORTAL, now=now)

@@ -31,7 +31,7 @@ OWN_PAGE = Sentence(N_("Ask for yourself on your own page."))
 ERASED_THERE = Sentence(N_("Erasing has a page of its own, with a preview."))
 
 
-def zone() -> str:
+def deadline_zone() -> str:
     """Return the time zone in which deadlines end."""
     profile = cluster.profile()
     return profile.zone if profile else "Europe/Oslo"
@@ -45,7 +45,7 @@ def request_privacy(
     return create_request(person, kind, message, received_at=now, actor=actor, now=now)
 
 
-def enter(
+def enter_request(
     address: str,
     kind: PrivacyKind,
     message: str,
@@ -94,18 +94,18 @@ def create_request(
         kind=kind,
         wish=message,
         received_at=received_at,
-        due_at=rules.due_at(received_at, zone()),
+        due_at=rules.due_at(received_at, deadline_zone()),
         preview={},
         created_at=now,
     )
     db.session.add(row)
     db.session.flush()
     mail.queue(mails.request_received(row, now=now))
-    record(PrivacyAction.ASKED, row, actor=actor, now=now)
+    audit_request(PrivacyAction.ASKED, row, actor=actor, now=now)
     return row
 
 
-def record(
+def audit_request(
     action: PrivacyAction,
     row: PrivacyRequest,
     *,
@@ -118,13 +118,13 @@ def record(
     audit.record(action, row, actor=actor, now=now, about=AuditContext(step=step, details=details))
 
 
-def check(row: PrivacyRequest, how: str, *, actor: Actor, now: datetime) -> None:
+def check_identity(row: PrivacyRequest, how: str, *, actor: Actor, now: datetime) -> None:
     """Say how it was made sure who asks; for erasing, count what there is of them."""
     step = REQUEST.make("check", row, actor=actor, now=now)
     row.checked_at, row.checked_by_id, row.identity = now, actor.id, how
     if row.kind is PrivacyKind.ERASE:
         row.preview = count_personal_data(row.person)
-    record(PrivacyAction.CHECKED, row, actor=actor, now=now, step=step)
+    audit_request(PrivacyAction.CHECKED, row, actor=actor, now=now, step=step)
 
 
 def count_personal_data(person: Person) -> dict[str, int]:
@@ -143,7 +143,7 @@ def check_anew(row: PrivacyRequest, *, actor: Actor, now: datetime) -> None:
     step = REQUEST.make("check_anew", row, actor=actor, now=now)
     row.checked_by = row.checked_at = None
     row.identity, row.preview = "", {}
-    record(PrivacyAction.UNCHECKED, row, actor=actor, now=now, step=step)
+    audit_request(PrivacyAction.UNCHECKED, row, actor=actor, now=now, step=step)
 
 
 def why_closed(row: PrivacyRequest, step: str, *, actor: Actor, now: datetime) -> Sentence | None:
@@ -155,7 +155,7 @@ def why_closed(row: PrivacyRequest, step: str, *, actor: Actor, now: datetime) -
     return REQUEST.why_closed(step, row, actor=actor)
 
 
-def extend(row: PrivacyRequest, reason: str, *, actor: Actor, now: datetime) -> None:
+def extend_deadline(row: PrivacyRequest, reason: str, *, actor: Actor, now: datetime) -> None:
     """Take two months more, and say why."""
     if not policy.handles_request(actor, row):
         raise NotAllowed
@@ -163,35 +163,37 @@ def extend(row: PrivacyRequest, reason: str, *, actor: Actor, now: datetime) -> 
         raise Refused(why_not)
     row.extended_at, row.extension = now, reason
     months = rules.MONTHS + rules.MORE_MONTHS
-    row.due_at = rules.due_at(row.received_at, zone(), months=months)
+    row.due_at = rules.due_at(row.received_at, deadline_zone(), months=months)
     mail.queue(mails.request_extended(row, now=now))
-    record(PrivacyAction.EXTENDED, row, actor=actor, now=now)
+    audit_request(PrivacyAction.EXTENDED, row, actor=actor, now=now)
 
 
-def refuse(row: PrivacyRequest, reason: str, *, actor: Actor, now: datetime) -> None:
+def refuse_request(row: PrivacyRequest, reason: str, *, actor: Actor, now: datetime) -> None:
     """Do not do what was asked, and say why."""
-    close(row, "refuse", reason, actor=actor, now=now)
+    close_request(row, "refuse", reason, actor=actor, now=now)
     record_closed(PrivacyAction.REFUSED, row, actor=actor, now=now)
 
 
-def strike(row: PrivacyRequest, reason: str, *, actor: Actor, now: datetime) -> None:
+def strike_request(row: PrivacyRequest, reason: str, *, actor: Actor, now: datetime) -> None:
     """Take back a request that staff wrote down for the wrong person, kind or day."""
-    close(row, "strike", reason, actor=actor, now=now)
+    close_request(row, "strike", reason, actor=actor, now=now)
     row.wish, row.identity, row.preview = "", "", {}  # they may be somebody else's
     record_closed(PrivacyAction.WITHDRAWN, row, actor=actor, now=now)
 
 
-def finish(row: PrivacyRequest, answer: str, *, actor: Actor, now: datetime) -> None:
+def finish_request(row: PrivacyRequest, answer: str, *, actor: Actor, now: datetime) -> None:
     """Say what was done. Whoever wants to see what we hold gets a copy."""
     if row.kind is PrivacyKind.ERASE:
         raise Refused(ERASED_THERE)
-    close(row, "finish", answer, actor=actor, now=now)
+    close_request(row, "finish", answer, actor=actor, now=now)
     if row.kind is PrivacyKind.ACCESS:
-        data_exports.begin(row.person, now=now)
+        data_exports.begin_export(row.person, now=now)
     record_closed(PrivacyAction.FINISHED, row, actor=actor, now=now)
 
 
-def close(row: PrivacyRequest, move: str, answer: str, *, actor: Actor, now: datetime) -> None:
+def close_request(
+    row: PrivacyRequest, move: str, answer: str, *, actor: Actor, now: datetime
+) -> None:
     """End a request with an answer."""
     with db.session.no_autoflush:  # the row meets its constraints only with its answer
         REQUEST.make(move, row, actor=actor, now=now)
@@ -202,11 +204,11 @@ def record_closed(
     action: PrivacyAction, row: PrivacyRequest, *, actor: Actor, now: datetime
 ) -> None:
     """Write down how a request ended, and tell whoever asked."""
-    record(action, row, actor=actor, now=now)
+    audit_request(action, row, actor=actor, now=now)
     mail.queue(mails.request_answered(row, now=now))
 
 
-def withdraw(row: PrivacyRequest, *, actor: Actor, now: datetime) -> None:
+def withdraw_request(row: PrivacyRequest, *, actor: Actor, now: datetime) -> None:
     """Take back what one asked."""
-    close(row, "withdraw", "", actor=actor, now=now)
-    record(PrivacyAction.WITHDRAWN, row, actor=actor, now=now)
+    close_request(row, "withdraw", "", actor=actor, now=now)
+    audit_request(PrivacyAction.WITHDRAWN, row, actor=actor, now=now)

@@ -2,17 +2,13 @@
 
 from portal.members.accounts.service.accounts import (
     Account,
+    AccountDetails as Profile,
     ask_to_verify,
     change_password,
     change_profile,
 )
-from portal.members.accounts.service.accounts import (
-    AccountDetails as Profile,
-)
 from portal.members.accounts.service.sessions import (
     NewSession as Entered,
-)
-from portal.members.accounts.service.sessions import (
     Proof,
     Visitor,
     act_for,
@@ -21,14 +17,12 @@ from portal.members.accounts.service.sessions import (
     sign_out,
 )
 from portal.members.accounts.service.staff_roles import (
-    block,
+    block_person as block,
     end_grant,
     find_or_add,
     give_grant,
-    unblock,
-)
-from portal.members.accounts.service.staff_roles import (
     record_unlock as unlocked,
+    unblock_person as unblock,
 )
 from portal.members.memberships.service.enquiries import Enquiry, handle_enquiry
 from portal.members.memberships.service.immediate_changes import (
@@ -40,15 +34,14 @@ from portal.members.memberships.service.memberships import (
     change_tier,
     end_membership,
     lift_suspension,
-    renew,
+    renew_membership as renew,
     start_membership,
-    suspend,
+    suspend_membership as suspend,
 )
-from portal.members.memberships.service.resignations import resign, withdraw_notice
-from portal.members.memberships.service.tiers import TierTerms
-from portal.members.memberships.service.tiers import save_tier as keep_tier
+from portal.members.memberships.service.resignations import give_notice as resign, withdraw_notice
+from portal.members.memberships.service.tiers import TierTerms, save_tier as keep_tier
 from portal.members.organisations.service.affiliations import (
-    affiliate,
+    affiliate_person as affiliate,
     change_role,
     end_affiliation,
 )
@@ -57,16 +50,16 @@ from portal.members.organisations.service.identity_proposals import (
     accept_proposal,
     change_identity,
     decline_proposal,
-    propose,
+    propose_identity as propose,
     withdraw_proposal,
 )
-from portal.members.organisations.service.invitations import Invitee as Wish
 from portal.members.organisations.service.invitations import (
+    Invitee as Wish,
     accept_invitation,
     decline_invitation,
-    invite,
-    resend,
-    revoke,
+    invite_person as invite,
+    resend_invitation as resend,
+    revoke_invitation as revoke,
 )
 from portal.members.organisations.service.join_requests import (
     accept_request,
@@ -76,15 +69,11 @@ from portal.members.organisations.service.join_requests import (
 )
 from portal.members.organisations.service.organisations import (
     Facts,
-    confirm,
+    PublicVisibility as Shown,
+    RegistryNumber as Registration,
+    confirm_organisation as confirm,
     create_organisation,
     edit_organisation,
-)
-from portal.members.organisations.service.organisations import (
-    PublicVisibility as Shown,
-)
-from portal.members.organisations.service.organisations import (
-    RegistryNumber as Registration,
 )
 
 __all__ = [

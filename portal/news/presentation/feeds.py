@@ -72,7 +72,7 @@ class Feed:
         )
 
 
-def absolute(html: str, base: str) -> str:
+def make_links_absolute(html: str, base: str) -> str:
     """Let links to our own pages work wherever a text is read."""
     return OWN_LINK.sub(f'href="{base}/', html)
 
@@ -80,14 +80,14 @@ def absolute(html: str, base: str) -> str:
 def as_atom(feed: Feed) -> bytes:
     """Write a feed as Atom."""
     root = Element(f"{{{ATOM}}}feed", {"xml:lang": feed.language})
-    add(root, "id", feed.id)
-    add(root, "title", feed.title)
-    add(root, "updated", stamp(feed.updated_at))
+    add_element(root, "id", feed.id)
+    add_element(root, "title", feed.title)
+    add_element(root, "updated", timestamp(feed.updated_at))
     SubElement(root, f"{{{ATOM}}}link", {"rel": "self", "type": TYPES["atom"], "href": feed.url})
     SubElement(
         root, f"{{{ATOM}}}link", {"rel": "alternate", "type": "text/html", "href": feed.home}
     )
-    add(SubElement(root, f"{{{ATOM}}}author"), "name", feed.publisher)
+    add_element(SubElement(root, f"{{{ATOM}}}author"), "name", feed.publisher)
     for entry in feed.entries:
         atom_entry(root, entry)
     return to_bytes(root)
@@ -96,33 +96,35 @@ def as_atom(feed: Feed) -> bytes:
 def atom_entry(root: Element, entry: FeedEntry) -> None:
     """Write one story as Atom."""
     node = SubElement(root, f"{{{ATOM}}}entry", {"xml:lang": entry.language})
-    add(node, "id", entry.urn)
-    add(node, "title", entry.title)
+    add_element(node, "id", entry.urn)
+    add_element(node, "title", entry.title)
     SubElement(
         node, f"{{{ATOM}}}link", {"rel": "alternate", "type": "text/html", "href": entry.url}
     )
-    add(node, "published", stamp(entry.published))
-    add(node, "updated", stamp(entry.updated))
+    add_element(node, "published", timestamp(entry.published))
+    add_element(node, "updated", timestamp(entry.updated))
     if entry.author:
-        add(SubElement(node, f"{{{ATOM}}}author"), "name", entry.author)
+        add_element(SubElement(node, f"{{{ATOM}}}author"), "name", entry.author)
     for tag in entry.tags:
-        SubElement(node, f"{{{ATOM}}}category", {"term": clean(tag)})
+        SubElement(node, f"{{{ATOM}}}category", {"term": xml_text(tag)})
     if entry.summary:
-        add(node, "summary", entry.summary)
-    add(node, "content", entry.html, type="html")
+        add_element(node, "summary", entry.summary)
+    add_element(node, "content", entry.html, type="html")
     if entry.picture:
-        link(node, "enclosure", entry.picture, kind="image/webp")
+        add_link(node, "enclosure", entry.picture, kind="image/webp")
 
 
-def link(parent: Element, rel: str, href: str, *, kind: str = HTML) -> None:
+def add_link(parent: Element, rel: str, href: str, *, kind: str = HTML) -> None:
     """Add an `atom:link` element, which RSS uses too."""
     SubElement(parent, f"{{{ATOM}}}link", {"rel": rel, "type": kind, "href": href})
 
 
-def add(parent: Element, name: str, text: str, *, space: str = ATOM, **more: str) -> Element:
+def add_element(
+    parent: Element, name: str, text: str, *, space: str = ATOM, **more: str
+) -> Element:
     """Add a child element with text."""
     node = SubElement(parent, f"{{{space}}}{name}" if space else name, more)
-    node.text = clean(text)
+    node.text = xml_text(text)
     return node
 
 
@@ -137,8 +139,8 @@ def as_rss(feed: Feed) -> bytes:
         ("language", feed.language),
         ("lastBuildDate", format_datetime(feed.updated_at.astimezone(UTC), usegmt=True)),
     ):
-        add(channel, name, text, space="")
-    link(channel, "self", feed.url, kind=TYPES["rss"])
+        add_element(channel, name, text, space="")
+    add_link(channel, "self", feed.url, kind=TYPES["rss"])
     for entry in feed.entries:
         rss_item(channel, entry)
     return to_bytes(root)
@@ -147,19 +149,19 @@ def as_rss(feed: Feed) -> bytes:
 def rss_item(channel: Element, entry: FeedEntry) -> None:
     """Write one story as an RSS item, with `atom:updated` for its last change."""
     item = SubElement(channel, "item")
-    add(item, "title", entry.title, space="")
-    add(item, "link", entry.url, space="")
-    add(item, "guid", entry.urn, space="", isPermaLink="false")
+    add_element(item, "title", entry.title, space="")
+    add_element(item, "link", entry.url, space="")
+    add_element(item, "guid", entry.urn, space="", isPermaLink="false")
     published = format_datetime(entry.published.astimezone(UTC), usegmt=True)
-    add(item, "pubDate", published, space="")
-    add(item, "updated", stamp(entry.updated))
+    add_element(item, "pubDate", published, space="")
+    add_element(item, "updated", timestamp(entry.updated))
     if entry.author:
-        add(item, "creator", entry.author, space=DUBLIN_CORE)
-    add(item, "language", entry.language, space=DUBLIN_CORE)
+        add_element(item, "creator", entry.author, space=DUBLIN_CORE)
+    add_element(item, "language", entry.language, space=DUBLIN_CORE)
     for tag in entry.tags:
-        add(item, "category", tag, space="")
-    add(item, "description", escape(entry.summary, quote=False), space="")  # read as HTML
-    add(item, "encoded", entry.html, space=CONTENT)
+        add_element(item, "category", tag, space="")
+    add_element(item, "description", escape(entry.summary, quote=False), space="")  # read as HTML
+    add_element(item, "encoded", entry.html, space=CONTENT)
     if entry.picture:  # RSS wants the length of an enclosure, Media RSS does not
         picture = {"url": entry.picture, "medium": "image", "type": "image/webp"}
         SubElement(item, f"{{{MEDIA}}}content", picture)
@@ -188,8 +190,8 @@ def json_item(entry: FeedEntry) -> Mapping[str, object]:
         "summary": entry.summary,
         "content_html": entry.html,
         "image": entry.picture,
-        "date_published": stamp(entry.published),
-        "date_modified": stamp(entry.updated),
+        "date_published": timestamp(entry.published),
+        "date_modified": timestamp(entry.updated),
         "authors": [{"name": entry.author}] if entry.author else [],
         "tags": [*entry.tags],
         "language": entry.language,
@@ -197,12 +199,12 @@ def json_item(entry: FeedEntry) -> Mapping[str, object]:
     return {name: value for name, value in content.items() if value}
 
 
-def stamp(moment: datetime) -> str:
+def timestamp(moment: datetime) -> str:
     """Write a moment as RFC 3339 has it."""
     return moment.astimezone(UTC).isoformat(timespec="seconds").replace("+00:00", "Z")
 
 
-def clean(text: str) -> str:
+def xml_text(text: str) -> str:
     """Return a text that XML takes."""
     return NOT_IN_XML.sub("", text)
 

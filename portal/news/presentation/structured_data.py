@@ -8,7 +8,7 @@ from flask import current_app, url_for
 from sqlalchemy import Row
 
 from portal.models import Actor, Audience, Organisation, ResultRow
-from portal.news.presentation.feeds import Feed, FeedEntry, absolute, stamp
+from portal.news.presentation.feeds import Feed, FeedEntry, make_links_absolute, timestamp
 from portal.news.queries import stories as queries
 from portal.news.queries.stories import ALL, Subject
 from portal.platform import cluster
@@ -39,7 +39,7 @@ def entry(row: ResultRow, tags: Sequence[str]) -> FeedEntry:
         url=absolute_url("news.story", slug=row.slug),
         title=row.title,
         summary=row.standfirst,
-        html=absolute(str(render(row.body)), str(current_app.config["BASE_URL"])),
+        html=make_links_absolute(str(render(row.body)), str(current_app.config["BASE_URL"])),
         author=row.byline,
         language=row.language,
         published=row.published_at,
@@ -82,8 +82,8 @@ def as_schema(
         "headline": story.title,
         "description": story.standfirst,
         "inLanguage": story.language,
-        "datePublished": stamp(story.published_at),
-        "dateModified": stamp(max(story.updated_at, story.published_at)),
+        "datePublished": timestamp(story.published_at),
+        "dateModified": timestamp(max(story.updated_at, story.published_at)),
         "mainEntityOfPage": absolute_url("news.story", slug=story.slug),
         "image": [picture_of(story)] if story.picture_id else [],
         "author": {"@type": "Person", "name": story.byline} if story.byline else None,

@@ -83,7 +83,7 @@ class MovedStory:
     slug: str
 
 
-def readable(subject: Subject, *, actor: Actor | None, now: datetime) -> Select[Article]:
+def readable_articles(subject: Subject, *, actor: Actor | None, now: datetime) -> Select[Article]:
     """Select the articles that are out and meant for a visitor, with the version that is live."""
     query = Article.visible_to(actor, moments(now=now)).where(Article.is_out(now=now))
     query = query.join(ArticleRevision, IS_LIVE)
@@ -101,7 +101,7 @@ def stories(
     subject: Subject, mark: str | None, *, actor: Actor | None, now: datetime
 ) -> PageOfRows:
     """Return a page of the news that somebody may read, the newest first."""
-    rows = readable(subject, actor=actor, now=now).with_only_columns(*IN_LISTS)
+    rows = readable_articles(subject, actor=actor, now=now).with_only_columns(*IN_LISTS)
     return page(rows, NEWEST, mark)
 
 
@@ -109,14 +109,14 @@ def newest_stories(
     subject: Subject, most: int, *, actor: Actor | None, now: datetime
 ) -> Sequence[ResultRow]:
     """Return the newest of what somebody may read."""
-    rows = readable(subject, actor=actor, now=now).with_only_columns(*IN_LISTS)
+    rows = readable_articles(subject, actor=actor, now=now).with_only_columns(*IN_LISTS)
     newest = rows.order_by(Article.published_at.desc(), Article.id.desc()).limit(most)
     return db.session.execute(newest).all()
 
 
 def stories_of_feed(subject: Subject, *, actor: Actor | None, now: datetime) -> Sequence[ResultRow]:
     """Return the stories of a feed, with their full text."""
-    rows = readable(subject, actor=actor, now=now).with_only_columns(*IN_STORIES)
+    rows = readable_articles(subject, actor=actor, now=now).with_only_columns(*IN_STORIES)
     newest = rows.order_by(Article.published_at.desc(), Article.id.desc()).limit(IN_FEED)
     return db.session.execute(newest).all()
 
@@ -128,7 +128,7 @@ def story(slug: str, *, actor: Actor | None) -> ResultRow | Teaser | MovedStory:
     """
     now = request_time()
     rows = (
-        readable(Subject(), actor=actor, now=now)
+        readable_articles(Subject(), actor=actor, now=now)
         .where(Article.slug == slug)
         .outerjoin(StoredFile, StoredFile.id == ArticleRevision.picture_id)
         .with_only_columns(*IN_STORIES, StoredFile.width, StoredFile.height)
@@ -229,7 +229,9 @@ def may_see_picture(id: UUID, *, actor: Actor | None) -> bool:
         return False
     if actor and policy.editor(actor):
         return True
-    showing = readable(Subject(), actor=actor, now=request_time()).with_only_columns(Article.id)
+    showing = readable_articles(Subject(), actor=actor, now=request_time()).with_only_columns(
+        Article.id
+    )
     showing = showing.where(ArticleRevision.picture_id == version.picture_id)
     if db.session.scalar(showing.limit(1)) is not None:
         return True

@@ -9,7 +9,7 @@ from sqlalchemy import select, update
 from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, Refused
-from portal.core.slugs import distinct, slug
+from portal.core.slugs import distinct_name, slug
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import (
@@ -104,11 +104,11 @@ def create_article(
         success=details.success,
     )
     article.id = key or uuid7()
-    write(article, text, actor=actor, now=now)
+    add_version(article, text, actor=actor, now=now)
     return article
 
 
-def write(article: Article, text: Text, *, actor: Actor, now: datetime) -> ArticleRevision:
+def add_version(article: Article, text: Text, *, actor: Actor, now: datetime) -> ArticleRevision:
     """Add a version to an article; the earlier picture stays unless replaced or removed."""
     id, before = uuid7(), queries.newest_version(article) if article.number else None
     article.number, article.edited_at = article.number + 1, now
@@ -151,7 +151,7 @@ def edit_text(
         return newest
     if address_follows_title(article, newest.title):  # or it would tell the first title
         article.slug = address_for(text.title, own_id=article.id)
-    revision = write(article, text, actor=actor, now=now)
+    revision = add_version(article, text, actor=actor, now=now)
     about = AuditContext(details={"number": revision.number})
     audit.record(NewsAction.WRITTEN, article, actor=actor, now=now, about=about)
     return revision
@@ -235,7 +235,7 @@ def address_follows_title(article: Article, title: str) -> bool:
 def address_for(title: str, *, own_id: UUID | None = None) -> str:
     """Return an address that no other article has or had."""
     base_slug = slug(title) or "article"
-    return distinct(base_slug, rules.RESERVED | queries.taken_slugs(base_slug, but=own_id))
+    return distinct_name(base_slug, rules.RESERVED | queries.taken_slugs(base_slug, but=own_id))
 
 
 def note_change(article: Article, *, was_public: bool, now: datetime) -> None:

@@ -13,10 +13,10 @@ from portal.news.queries import articles as queries
 from portal.news.service.articles import (
     Details,
     Text,
+    add_version,
     address_for,
     create_article,
     text_values,
-    write,
 )
 from portal.news.workflow import ARTICLE
 from portal.platform import audit, mail
@@ -24,7 +24,7 @@ from portal.platform.audit import AuditContext
 from portal.platform.versions import require_version
 
 
-def propose(
+def propose_news(
     organisation: Organisation,
     text: Text,
     *,
@@ -72,7 +72,7 @@ def edit_proposal(
         raise NotAllowed
     require_unanswered(article)
     article.slug = address_for(text.title, own_id=article.id)  # or it would tell the first title
-    write(article, text, actor=actor, now=now)
+    add_version(article, text, actor=actor, now=now)
     about = AuditContext(organisation_id=article.proposed_for_id, details={"title": text.title})
     audit.record(NewsAction.PROPOSAL_EDITED, article, actor=actor, now=now, about=about)
 
@@ -85,7 +85,7 @@ def require_unanswered(article: Article) -> None:
         raise Refused(rules.SENT_ALREADY)
 
 
-def withdraw(article: Article, *, actor: Actor, now: datetime) -> None:
+def withdraw_proposal(article: Article, *, actor: Actor, now: datetime) -> None:
     """Take back what was proposed."""
     step = ARTICLE.make("withdraw", article, actor=actor, now=now)
     article.edited_at = now
@@ -110,7 +110,7 @@ def take_up(article: Article, *, actor: Actor, now: datetime) -> None:
     mail.queue(*mails.to_proposers(article, letter, now=now))
 
 
-def decline(
+def decline_proposal(
     article: Article, reason: str, *, version: int | None = None, actor: Actor, now: datetime
 ) -> None:
     """Say why a proposal becomes no article."""

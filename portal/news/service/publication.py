@@ -23,7 +23,7 @@ OTHER_READERS = Sentence(
 )
 
 
-def submit(article: Article, *, actor: Actor, now: datetime) -> None:
+def submit_article(article: Article, *, actor: Actor, now: datetime) -> None:
     """Send a draft to review."""
     require_complete(article)
     step = ARTICLE.make("submit", article, actor=actor, now=now)
@@ -39,7 +39,7 @@ def send_back(article: Article, *, note: str = "", actor: Actor, now: datetime) 
     audit.record(NewsAction.RETURNED, article, actor=actor, now=now, about=about)
 
 
-def publish(
+def publish_article(
     article: Article,
     *,
     number: int | None = None,
@@ -136,14 +136,16 @@ def call_back(article: Article, *, actor: Actor, now: datetime) -> None:
         letter = mails.called_back(article, queries.version_of_proposer(article).title)
         letters = mails.to_proposers(article, letter, now=now)
     step = ARTICLE.make("call_back", article, actor=actor, now=now)
-    unpublish(article, now=now)
+    unpublish_article(article, now=now)
     audit.record(
         NewsAction.CALLED_BACK, article, actor=actor, now=now, about=AuditContext(step=step)
     )
     mail.queue(*letters)
 
 
-def archive(article: Article, *, version: int | None = None, actor: Actor, now: datetime) -> None:
+def archive_article(
+    article: Article, *, version: int | None = None, actor: Actor, now: datetime
+) -> None:
     """Archive an article: it leaves the site and the feeds.
 
     Whoever proposed it and waits for it to be published hears that it is not. Of one that was
@@ -162,18 +164,18 @@ def archive(article: Article, *, version: int | None = None, actor: Actor, now: 
         mail.queue(*mails.to_proposers(article, letter, now=now))
     if article.published_at and article.published_at > now:  # its day will never have come
         remember_address(article, now=now)
-        unpublish(article, now=now)
+        unpublish_article(article, now=now)
 
 
-def restore(article: Article, *, actor: Actor, now: datetime) -> None:
+def restore_article(article: Article, *, actor: Actor, now: datetime) -> None:
     """Bring an archived article back as a draft. It keeps its addresses and its versions."""
     remember_address(article, now=now)
     step = ARTICLE.make("restore", article, actor=actor, now=now)
-    unpublish(article, now=now)
+    unpublish_article(article, now=now)
     audit.record(NewsAction.RESTORED, article, actor=actor, now=now, about=AuditContext(step=step))
 
 
-def unpublish(article: Article, *, now: datetime) -> None:
+def unpublish_article(article: Article, *, now: datetime) -> None:
     """Reset an article to unpublished."""
     article.published_at = article.updated_at = article.live_number = None
     article.edited_at = now

@@ -10,7 +10,7 @@ from uuid import UUID
 from sqlalchemy import Table, delete, insert, literal, select, update
 
 from portal.core.errors import Mistake, NotAllowed
-from portal.core.slugs import distinct, slug
+from portal.core.slugs import distinct_name, slug
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
 from portal.models import (
@@ -50,7 +50,7 @@ def add_tag(labels: Labels, *, actor: Actor, now: datetime) -> Tag:
     require_editor(actor=actor)
     require_new_name(labels)
     base_slug = slug(labels.label_en) or "tag"
-    key = distinct(base_slug, queries.taken_keys(base_slug))
+    key = distinct_name(base_slug, queries.taken_keys(base_slug))
     tag = Tag(key=key, label_en=labels.label_en, label_nb=labels.label_nb, created_at=now)
     db.session.add(tag)
     audit.record(NewsAction.TAG_ADDED, tag, actor=actor, now=now, about=audit_context(tag))

@@ -3,10 +3,10 @@
 from portal.news.service.articles import (
     Details,
     Text,
+    add_version as write,
     edit_details,
     edit_text,
     make_article,
-    write,
 )
 
 __all__ = ["Details", "Text", "edit_details", "edit_text", "make_article", "write"]

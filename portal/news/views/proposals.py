@@ -39,7 +39,7 @@ def propose(form: ProposalForm) -> ResponseReturnValue:
     actor = current_actor()
     organisation = queries.own_organisation(UUID(form.organisation_id.data), actor=actor)
     text, language = form.text(), form.language.data
-    article = service.propose(
+    article = service.propose_news(
         organisation, text, language=language, key=form.key.data, actor=actor, now=request_time()
     )
     flash(_("Thank you. The editors look at it and write to you."), "good")
@@ -83,6 +83,6 @@ def edit_proposal(article: Article, form: TextForm) -> ResponseReturnValue:
 @allows(policy.speaks_for_proposal, on=queries.proposal)
 def withdraw(article: Article) -> ResponseReturnValue:
     """Take a proposal back."""
-    service.withdraw(article, actor=current_actor(), now=request_time())
+    service.withdraw_proposal(article, actor=current_actor(), now=request_time())
     flash(_("It is withdrawn. Nobody looks at it any more."), "good")
     return redirect(url_for(".proposal", id=article.id))

@@ -14,8 +14,7 @@ from portal.news.forms.publication import (
     ReturnForm,
 )
 from portal.news.queries import articles as queries
-from portal.news.service import proposals
-from portal.news.service import publication as service
+from portal.news.service import proposals, publication as service
 from portal.news.views.blueprint import bp
 from portal.news.workflow import ARTICLE
 from portal.platform import language
@@ -32,7 +31,7 @@ def back_to(article: Article) -> ResponseReturnValue:
 @allows(policy.edits_article, on=queries.article)
 def submit(article: Article) -> ResponseReturnValue:
     """Send a draft to review."""
-    service.submit(article, actor=current_actor(), now=request_time())
+    service.submit_article(article, actor=current_actor(), now=request_time())
     flash(_("It is in review now, and on the desk of every editor."), "good")
     return back_to(article)
 
@@ -63,7 +62,7 @@ def publish(article: Article, form: PublishForm) -> ResponseReturnValue:
         form.show(newest.number, rules.readers_fingerprint(article))
         return form.page("news/manage/publish.html", **shown)
     actor, now, when = current_actor(), request_time(), {"at": form.at.data, "zone": form.zone.data}
-    service.publish(
+    service.publish_article(
         article, number=form.number.data, seen=form.seen.data, **when, actor=actor, now=now
     )
     out = rules.is_out(article, now=now)
@@ -106,7 +105,7 @@ def archive(article: Article, form: ArchiveForm) -> ResponseReturnValue:
         closed = ARTICLE.why_closed("archive", article, actor=current_actor())
         return form.page("news/manage/archive.html", article=article, newest=newest, closed=closed)
     version = form.edited_version.data
-    service.archive(article, version=version, actor=current_actor(), now=request_time())
+    service.archive_article(article, version=version, actor=current_actor(), now=request_time())
     flash(_("It is archived. Readers find it no more."), "good")
     return back_to(article)
 
@@ -116,7 +115,7 @@ def archive(article: Article, form: ArchiveForm) -> ResponseReturnValue:
 def restore(article: Article) -> ResponseReturnValue:
     """Bring an archived article back as a draft."""
     published_at, now = article.published_at, request_time()
-    service.restore(article, actor=current_actor(), now=now)
+    service.restore_article(article, actor=current_actor(), now=now)
     flash(_("It is a draft again. Publish it to show it to readers."), "good")
     if published_at and published_at <= now:
         day = language.day(language.day_of(published_at, language.zone()))
@@ -144,7 +143,9 @@ def decline(article: Article, form: DeclineForm) -> ResponseReturnValue:
         closed = ARTICLE.why_closed("decline", article, actor=current_actor())
         return form.page("news/manage/decline.html", article=article, newest=newest, closed=closed)
     reason, version = form.reason.data or "", form.edited_version.data
-    proposals.decline(article, reason, version=version, actor=current_actor(), now=request_time())
+    proposals.decline_proposal(
+        article, reason, version=version, actor=current_actor(), now=request_time()
+    )
     readers = queries.proposers(article, now=request_time())
     flash_read_by(readers, _("Its proposer is told why."))
     return back_to(article)

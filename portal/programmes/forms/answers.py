@@ -27,8 +27,7 @@ from portal.programmes.queries.answers import (
     files_in,
     retired_section,
 )
-from portal.programmes.rules import answer_values
-from portal.programmes.rules import answers as rules
+from portal.programmes.rules import answer_values, answers as rules
 from portal.programmes.service.answers import AnswerInput
 from portal.web.forms.form import EditedVersion, Form
 
@@ -58,7 +57,7 @@ class AnswersForm(Form):
 
     def read_value(self, question: Question) -> object:
         """Return the value that was given to a question."""
-        return answer_values.read(question, self[self.field_of(question.key)].data)
+        return answer_values.read_answer(question, self[self.field_of(question.key)].data)
 
     def read(self) -> None:
         """Read what was sent, and find what does not fit its question."""
@@ -222,7 +221,7 @@ def as_read(question: Question, value: Any) -> object:
     """Return a stored answer as it would be parsed from its own field."""
     if question.kind is QuestionKind.ROWS:
         value = answer_values.cells(question, value or ())
-    return answer_values.read(question, value)
+    return answer_values.read_answer(question, value)
 
 
 def initial_values(

@@ -12,8 +12,10 @@ from portal.core.wording import Bilingual
 from portal.models import Cohort, Programme
 from portal.platform import cluster, language
 from portal.platform.auth.who import current_actor, request_time
-from portal.programmes.queries import cohort_companies as queries
-from portal.programmes.queries import milestone_templates as template_queries
+from portal.programmes.queries import (
+    cohort_companies as queries,
+    milestone_templates as template_queries,
+)
 from portal.programmes.queries.cohort_companies import CompanyFilter
 from portal.programmes.service.milestone_templates import TemplateWords
 from portal.web.forms.checkboxes import TickField

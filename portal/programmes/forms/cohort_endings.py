@@ -4,8 +4,7 @@ from collections.abc import Collection
 from typing import ClassVar, Self
 from uuid import UUID
 
-from flask_babel import gettext
-from flask_babel import lazy_gettext as _
+from flask_babel import gettext, lazy_gettext as _
 from wtforms import BooleanField, HiddenField, RadioField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired

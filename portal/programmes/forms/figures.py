@@ -99,7 +99,7 @@ def name_of(entry: SheetEntry) -> str:
     return f"figure_{entry.figure.key}"
 
 
-def describe(entry: SheetEntry) -> str:
+def describe_figure(entry: SheetEntry) -> str:
     """Say what a figure counts, what it was last time, and where it is known from."""
     figure = entry.figure
     sentences = [localized_text(figure, "help")]
@@ -155,7 +155,7 @@ class FiguresForm(Form):
                 unit=each.figure.unit,
                 whole=is_counted_whole(each.figure.unit, each.figure.total),
                 label=localized_text(each.figure, "name"),
-                description=describe(each),
+                description=describe_figure(each),
                 render_kw={"inputmode": "decimal", "autocomplete": "off"},
             )
             for each in sheet.entries

@@ -11,8 +11,7 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired
 
 from portal.models import Call, Criterion, EligibilityCheck, ResultRow
-from portal.programmes.queries import calls as call_queries
-from portal.programmes.queries import intake as queries
+from portal.programmes.queries import calls as call_queries, intake as queries
 from portal.programmes.service.intake import CheckedApplication
 from portal.web.access import current_actor, request_time
 from portal.web.forms.checkboxes import TickField

@@ -5,8 +5,7 @@ from typing import Self
 from uuid import UUID
 
 from flask import request
-from flask_babel import gettext
-from flask_babel import lazy_gettext as _
+from flask_babel import gettext, lazy_gettext as _
 from sqlalchemy import Row
 from wtforms import RadioField
 from wtforms.fields import SelectChoice
@@ -19,8 +18,7 @@ from portal.platform.auth.who import current_actor
 from portal.platform.language import translate_sentence
 from portal.programmes.forms.decisions import TEXT
 from portal.programmes.forms.ranking import read_places
-from portal.programmes.queries import many_decisions as queries
-from portal.programmes.queries import results
+from portal.programmes.queries import many_decisions as queries, results
 from portal.programmes.queries.many_decisions import DraftedDecisions
 from portal.programmes.queries.stages import stages
 from portal.programmes.rules.decisions import unknown_gap, without_feedback

@@ -3,8 +3,7 @@
 from typing import Self
 from uuid import UUID
 
-from flask_babel import gettext, ngettext
-from flask_babel import lazy_gettext as _
+from flask_babel import gettext, lazy_gettext as _, ngettext
 from wtforms import BooleanField, RadioField, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, Optional, ValidationError
@@ -19,7 +18,7 @@ from portal.programmes.forms.lengths_of_time import HoursField
 from portal.programmes.forms.mentor_sessions import require_within_year
 from portal.programmes.queries.mentor_matches import candidates
 from portal.programmes.queries.reviews import trades
-from portal.programmes.rules.mentors import Candidate, propose
+from portal.programmes.rules.mentors import Candidate, propose_mentors
 from portal.programmes.service.mentor_sessions import LATE
 from portal.programmes.service.mentorings import Terms
 from portal.programmes.service.mentors import Absence, MentorProfile, profile_values
@@ -181,7 +180,7 @@ class MatchForm(TermsFields):
     def about(cls, participation: Participation) -> Self:
         """Propose three with the reasons, and offer all others by name."""
         form, matches = cls(), candidates(participation, now=request_time())
-        proposed = propose(matches)
+        proposed = propose_mentors(matches)
         last = language.day(participation.cohort.ends_on)
         mentors = [each.mentor for each in matches]
         names = distinct_names([(each.id, each.person.name, each.person.email) for each in mentors])

@@ -6,8 +6,7 @@ from typing import Any, ClassVar
 
 from babel.numbers import format_decimal
 from flask import render_template
-from flask_babel import gettext
-from flask_babel import lazy_gettext as _
+from flask_babel import gettext, lazy_gettext as _
 from markupsafe import Markup
 from wtforms import Field, RadioField, SelectField, SelectMultipleField, StringField, TextAreaField
 from wtforms.fields import SelectChoice
@@ -53,12 +52,12 @@ def field_for(question: Question) -> Field:
     return FIELDS[question.kind](question, kwargs)
 
 
-def short(_question: Question, kwargs: dict[str, object]) -> StringField:
+def short_text_field(_question: Question, kwargs: dict[str, object]) -> StringField:
     """Ask for a line."""
     return StringField(**kwargs)
 
 
-def long(_question: Question, kwargs: dict[str, object]) -> TextAreaField:
+def long_text_field(_question: Question, kwargs: dict[str, object]) -> TextAreaField:
     """Ask for a text."""
     return TextAreaField(**kwargs)
 
@@ -88,35 +87,35 @@ def write_number(question: Question, value: str) -> str:
     decimals = "0" * len(value.partition(".")[2])
     locale = language.LOCALES[language.current()]
     written = str(format_decimal(Decimal(value), format=f"#,##0.{decimals}", locale=locale))
-    return written if answer_values.read(question, written) == value else value
+    return written if answer_values.read_answer(question, written) == value else value
 
 
-def number(question: Question, kwargs: dict[str, object]) -> NumberField:
+def number_field(question: Question, kwargs: dict[str, object]) -> NumberField:
     """Ask for a number."""
     return NumberField(question, **kwargs, render_kw=SIGNED_NUMBER)
 
 
-def day(_question: Question, kwargs: dict[str, object]) -> StringField:
+def day_field(_question: Question, kwargs: dict[str, object]) -> StringField:
     """Ask for a day."""
     return StringField(**kwargs, widget=DayInput())
 
 
-def link(_question: Question, kwargs: dict[str, object]) -> StringField:
+def link_field(_question: Question, kwargs: dict[str, object]) -> StringField:
     """Ask for the address of a page."""
     return StringField(**kwargs, widget=URLInput())
 
 
-def email(_question: Question, kwargs: dict[str, object]) -> StringField:
+def email_field(_question: Question, kwargs: dict[str, object]) -> StringField:
     """Ask for an e-mail address."""
     return StringField(**kwargs, widget=EmailInput())
 
 
-def phone(_question: Question, kwargs: dict[str, object]) -> StringField:
+def phone_field(_question: Question, kwargs: dict[str, object]) -> StringField:
     """Ask for a telephone number."""
     return StringField(**kwargs, widget=TelInput())
 
 
-def single(question: Question, kwargs: dict[str, object]) -> SelectField:
+def single_choice_field(question: Question, kwargs: dict[str, object]) -> SelectField:
     """Ask for one of several; what need not be answered can be unanswered again."""
     chosen = options(question)
     if not question.required or len(chosen) >= MANY:
@@ -126,7 +125,7 @@ def single(question: Question, kwargs: dict[str, object]) -> SelectField:
     return kind(**kwargs, choices=chosen, validate_choice=False)
 
 
-def multiple(question: Question, kwargs: dict[str, object]) -> SelectMultipleField:
+def multiple_choice_field(question: Question, kwargs: dict[str, object]) -> SelectMultipleField:
     """Ask for as many of several as apply."""
     boxes = {"widget": ListWidget(prefix_label=False), "option_widget": CheckboxInput()}
     return SelectMultipleField(**kwargs, **boxes, choices=options(question), validate_choice=False)
@@ -140,7 +139,7 @@ def yes_or_no(question: Question, kwargs: dict[str, object]) -> RadioField:
     return RadioField(**kwargs, choices=both, validate_choice=False)
 
 
-def upload(_question: Question, kwargs: dict[str, object]) -> UploadField:
+def upload_field(_question: Question, kwargs: dict[str, object]) -> UploadField:
     """Ask for a file, and say which."""
     kinds = gettext("PDF, Word, Excel, PowerPoint or a picture, at most 20 megabytes.")
     return UploadField(**kwargs | {"description": f"{kwargs['description']} {kinds}".strip()})
@@ -182,7 +181,7 @@ class RowsField(Field):  # type: ignore[misc]  # WTForms has no type hints
         return [texts[at : at + width] for at in range(0, len(texts), width)]
 
 
-def rows(question: Question, kwargs: dict[str, object]) -> RowsField:
+def rows_field(question: Question, kwargs: dict[str, object]) -> RowsField:
     """Ask for rows of a table."""
     more = gettext("Leave out what you do not need. More rows appear when you save.")
     help = f"{kwargs['description']} {more}".strip()
@@ -190,19 +189,19 @@ def rows(question: Question, kwargs: dict[str, object]) -> RowsField:
 
 
 FIELDS = {
-    QuestionKind.SHORT: short,
-    QuestionKind.LONG: long,
-    QuestionKind.NUMBER: number,
-    QuestionKind.SINGLE: single,
-    QuestionKind.MULTIPLE: multiple,
+    QuestionKind.SHORT: short_text_field,
+    QuestionKind.LONG: long_text_field,
+    QuestionKind.NUMBER: number_field,
+    QuestionKind.SINGLE: single_choice_field,
+    QuestionKind.MULTIPLE: multiple_choice_field,
     QuestionKind.YESNO: yes_or_no,
-    QuestionKind.DATE: day,
-    QuestionKind.LINK: link,
-    QuestionKind.EMAIL: email,
-    QuestionKind.PHONE: phone,
-    QuestionKind.AMOUNT: number,
-    QuestionKind.FILE: upload,
-    QuestionKind.ROWS: rows,
+    QuestionKind.DATE: day_field,
+    QuestionKind.LINK: link_field,
+    QuestionKind.EMAIL: email_field,
+    QuestionKind.PHONE: phone_field,
+    QuestionKind.AMOUNT: number_field,
+    QuestionKind.FILE: upload_field,
+    QuestionKind.ROWS: rows_field,
 }
 
 

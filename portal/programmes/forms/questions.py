@@ -6,8 +6,7 @@ from typing import ClassVar, Self
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import Optional as MayBeEmpty
-from wtforms.validators import Regexp
+from wtforms.validators import Optional as MayBeEmpty, Regexp
 
 from portal.models import CompanyFact, Question, QuestionKind
 from portal.platform.language import translate_sentence

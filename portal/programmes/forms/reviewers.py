@@ -3,8 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Self
 
-from flask_babel import gettext
-from flask_babel import lazy_gettext as _
+from flask_babel import gettext, lazy_gettext as _
 from wtforms.fields import SelectChoice
 from wtforms.validators import ValidationError
 

@@ -144,7 +144,7 @@ def assessed_again(
         N_("Why: %(why)s"),
     )  # fmt: skip
     words = (N_("Your application is assessed once more: “%(call)s”"), paragraphs)
-    return explain(application, people, words, why=why)
+    return letters_with_reason(application, people, words, why=why)
 
 
 def waits_again(
@@ -158,10 +158,10 @@ def waits_again(
         N_("We are sorry. Ask %(contact)s whatever you want to know."),
     )  # fmt: skip
     words = (N_("You are on the waiting list for “%(cohort)s” again"), paragraphs)
-    return explain(application, people, words, why=why)
+    return letters_with_reason(application, people, words, why=why)
 
 
-def explain(
+def letters_with_reason(
     application: Application,
     people: Iterable[Person],
     words: tuple[str, Iterable[str]],

@@ -4,8 +4,7 @@ from datetime import datetime, time
 from zoneinfo import ZoneInfo
 
 from portal.core.wording import N_, Bilingual, InZone, Sentence
-from portal.models import Actor, Application, ResultRow
-from portal.models import ApplicationState as S
+from portal.models import Actor, Application, ApplicationState as S, ResultRow
 from portal.programmes.queries import applications as queries
 from portal.programmes.queries.answers import CORRECTION, has_unsent_correction
 from portal.web import files

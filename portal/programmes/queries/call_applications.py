@@ -167,7 +167,7 @@ def is_pending_decision(actor: Actor) -> ColumnElement[bool]:
     )
 
 
-def count(statement: Select[Application]) -> int:
+def count_rows(statement: Select[Application]) -> int:
     """Count the rows, up to `COUNTED` + 1."""
     return db.session.scalar(select_count(statement, up_to=COUNTED + 1)) or 0
 

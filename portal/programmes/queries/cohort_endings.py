@@ -30,9 +30,9 @@ from portal.models import (
     Organisation,
     Participation,
     ResultRow,
+    Row as Model,
     SessionState,
 )
-from portal.models import Row as Model
 from portal.models.base import is_one_of
 from portal.platform.auth.who import request_time
 from portal.platform.versions import short_hash

@@ -180,7 +180,7 @@ def figures_reported_at() -> ColumnElement[datetime]:
     return case((is_entered, before_that), else_=FigureRequest.answered_at)
 
 
-def latest(moments: Select[object]) -> ScalarSelect[object]:
+def latest_of(moments: Select[object]) -> ScalarSelect[object]:
     """Take the latest of what is found for a company."""
     [moment] = moments.selected_columns
     newest = moments.with_only_columns(func.max(moment))
@@ -192,10 +192,14 @@ def silent_since(last: date, *, actor: Actor) -> ColumnElement[date]:
     by_sign = dict(signs_of_life(actor))
     talks = by_sign.pop(SignOfLife.TALK)  # these have a day, the others a moment
     each_latest = [
-        select(latest(moments).label("at")).correlate(Participation) for moments in by_sign.values()
+        select(latest_of(moments).label("at")).correlate(Participation)
+        for moments in by_sign.values()
     ]
     last_moment = func.max(union_all(*each_latest).subquery().c.at)
-    days = [select(latest(talks).label("day")), select(cluster.day_of(last_moment).label("day"))]
+    days = [
+        select(latest_of(talks).label("day")),
+        select(cluster.day_of(last_moment).label("day")),
+    ]
     began = [select(day.label("day")) for day in (Participation.joined_on, Cohort.starts_on)]
     heard = union_all(*(each.correlate(Participation, Cohort) for each in [*days, *began]))
     heard_on = func.max(heard.subquery().c.day)

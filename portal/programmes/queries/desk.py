@@ -84,11 +84,11 @@ def calls_with_tasks(actor: Actor) -> Sequence[ResultRow]:
             Call.cohort_id, Cohort.state.label("cohort_state"),
             Cohort.ends_on, first_promised_day().label("promised_on"),
             (Cohort.capacity - Cohort.held - promised).label("free"),
-            count(applications_in(ApplicationState.SUBMITTED, actor=actor)).label("received"),
-            count(undecided).label("undecided"),
-            count(pending_decisions(actor).where(by_others)).label("to_approve"),
-            count(pending_decisions(actor).where(approved)).label("approved"),
-            count(applications_in(ApplicationState.WAITLISTED, actor=actor)).label("waiting"),
+            count_of(applications_in(ApplicationState.SUBMITTED, actor=actor)).label("received"),
+            count_of(undecided).label("undecided"),
+            count_of(pending_decisions(actor).where(by_others)).label("to_approve"),
+            count_of(pending_decisions(actor).where(approved)).label("approved"),
+            count_of(applications_in(ApplicationState.WAITLISTED, actor=actor)).label("waiting"),
         )
         .order_by(Call.closes_at.desc(), Call.id)
         .limit(20)
@@ -134,7 +134,7 @@ def pending_decisions(actor: Actor) -> Select[UUID]:
     )
 
 
-def count(statement: Select[UUID]) -> ScalarSelect[int]:
+def count_of(statement: Select[UUID]) -> ScalarSelect[int]:
     """Return a subquery that counts the rows for a call, up to `MANY` + 1."""
     return select_count(statement.correlate(Call), up_to=MANY + 1).scalar_subquery()
 

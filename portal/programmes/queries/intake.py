@@ -16,7 +16,7 @@ from portal.models import (
     ResultRow,
 )
 from portal.programmes.queries.applications import call_and_organisation, correction_ends
-from portal.programmes.queries.call_applications import count
+from portal.programmes.queries.call_applications import count_rows
 
 #: So many are taken in at once.
 MOST = 100
@@ -29,7 +29,7 @@ def count_received(call: Call, *, actor: Actor) -> int:
         Application.state == ApplicationState.SUBMITTED,
         actor.is_outside(Application.organisation_id),
     )
-    return count(waiting)
+    return count_rows(waiting)
 
 
 def received_applications(call: Call, *, actor: Actor) -> Sequence[ResultRow]:

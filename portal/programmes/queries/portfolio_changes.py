@@ -106,13 +106,13 @@ def is_due(today: date) -> ColumnElement[bool]:
     return or_(FigureRequest.state.not_in(UNANSWERED), FigureRequest.due_on < today)
 
 
-def earliest(requests: Select[UUID]) -> ScalarSelect[UUID]:
+def earliest_request(requests: Select[UUID]) -> ScalarSelect[UUID]:
     """Take the first of some requests."""
     forwards = requests.order_by(FigureRequest.as_of, ANSWERED_FIRST, FigureRequest.id)
     return forwards.limit(1).scalar_subquery()
 
 
-def newest(requests: Select[UUID]) -> ScalarSelect[UUID]:
+def newest_request(requests: Select[UUID]) -> ScalarSelect[UUID]:
     """Take the last of some requests."""
     backwards = requests.order_by(
         FigureRequest.as_of.desc(), ANSWERED_FIRST, FigureRequest.id.desc()
@@ -235,8 +235,8 @@ def select_first_and_last(
     pairs = select(
         company,
         Figure.id.label("figure_id"),
-        earliest(requests.where(asks_for_figure, may_be_first)).label("first_id"),
-        newest(requests.where(answers_it, is_due(today))).label("last_id"),
+        earliest_request(requests.where(asks_for_figure, may_be_first)).label("first_id"),
+        newest_request(requests.where(answers_it, is_due(today))).label("last_id"),
     ).join_from(company, Figure, Figure.id.in_([figure.id for figure in figures]))
     return pairs.cte("pair").prefix_with("MATERIALIZED")  # else each use runs the subqueries again
 
@@ -269,7 +269,7 @@ def count_company_states(
     counts = (
         select(company.c.turned_down, Last.fate, func.count())
         .select_from(company)
-        .join(Last, Last.id == newest(requests))
+        .join(Last, Last.id == newest_request(requests))
         .group_by(company.c.turned_down, Last.fate)
     )
     states: dict[bool, Counter[CompanyFate | None]] = {False: Counter(), True: Counter()}

@@ -45,7 +45,7 @@ def sent_application(id: UUID, *, actor: Actor) -> SentApplication:
     return SentApplication(application, revisions)
 
 
-def compare(
+def compare_revisions(
     sent: SentApplication, before: ApplicationRevision, after: ApplicationRevision
 ) -> Comparison:
     """Compare two versions, answer by answer."""

@@ -48,7 +48,7 @@ from portal.programmes.rules.cohorts import PRESENT
 from portal.programmes.rules.support import (
     SupportKind,
     SupportLine,
-    draw,
+    draw_from_balances,
     support_lines,
     value_by_scheme,
 )
@@ -283,7 +283,7 @@ def worth_of_use(
             worth[line.scheme, None] += line.value * share_of_days(place)
     for use in counted.values():
         quantities = [*(line.quantity for line in use.lines), use.without_aid, use.more]
-        *numbers, _paid, more = draw(use.used or 0, quantities)
+        *numbers, _paid, more = draw_from_balances(use.used or 0, quantities)
         for line, number in zip(use.lines, numbers, strict=True):
             worth[line.scheme, None] += number * line.each
         worth[use.lines[0].scheme, use.kind.value] = more * use.lines[0].each

@@ -24,7 +24,7 @@ CURRENCIES = {"nok": "NOK", "kr": "NOK", "eur": "EUR", "usd": "USD"}
 RawInput = str | Sequence[str] | None
 
 
-def read(question: Question, typed: RawInput) -> object:
+def read_answer(question: Question, typed: RawInput) -> object:
     """Return the value to store for the input, or None if it is empty."""
     if question.kind is QuestionKind.MULTIPLE:
         chosen = [typed] if isinstance(typed, str) else list(typed or ())

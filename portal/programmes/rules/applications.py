@@ -4,8 +4,7 @@ from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 
 from portal.core.wording import N_, Bilingual, InZone, Sentence
-from portal.models import Application, Offer, Outcome
-from portal.models import ApplicationState as S
+from portal.models import Application, ApplicationState as S, Offer, Outcome
 from portal.platform import language
 
 #: A draft lapses this long after the deadline, so that requests that came in time can finish.

@@ -159,7 +159,7 @@ class Plan:
             slot, reader = before[slot]
 
 
-def propose(readers: Sequence[Reader], needs: Sequence[ReviewsNeeded]) -> Proposal:
+def propose_assignment(readers: Sequence[Reader], needs: Sequence[ReviewsNeeded]) -> Proposal:
     """Plan who reads what. The same readers and needs give the same plan.
 
     A review from the trade comes first, and gives way where it would cost another its review.

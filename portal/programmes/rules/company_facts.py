@@ -33,7 +33,7 @@ def fitting_answer(question: Question, texts: Sequence[str]) -> object:
     """Return the first of some wordings that answers a question as it stands, or None."""
     if question.kind is QuestionKind.SINGLE:
         return option_code(question, texts)
-    values = [answer_values.read(question, text) for text in texts]
+    values = [answer_values.read_answer(question, text) for text in texts]
     return next(
         (value for value in values if value and not submission_error(question, value)), None
     )

@@ -4,9 +4,14 @@ import re
 from datetime import datetime
 
 from portal.core.wording import N_, Sentence
-from portal.models import Application, ApplicationDecision, CallState, Outcome
-from portal.models import ApplicationState as S
-from portal.models import DecisionState as D
+from portal.models import (
+    Application,
+    ApplicationDecision,
+    ApplicationState as S,
+    CallState,
+    DecisionState as D,
+    Outcome,
+)
 
 #: Outcomes that an applicant is owed a reason for.
 OWED = frozenset({Outcome.UNSUCCESSFUL, Outcome.INELIGIBLE})

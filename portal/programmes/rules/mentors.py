@@ -76,7 +76,7 @@ def candidate(
     )
 
 
-def propose(candidates: Iterable[Candidate]) -> Sequence[Candidate]:
+def propose_mentors(candidates: Iterable[Candidate]) -> Sequence[Candidate]:
     """Return who fits best: what a company looks for counts twice as much as a shared trade.
 
     Of two who fit alike, the one with more time comes first. Who has no time is not proposed.

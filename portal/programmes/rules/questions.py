@@ -5,7 +5,7 @@ from datetime import datetime
 from difflib import SequenceMatcher
 from itertools import zip_longest
 
-from portal.core.slugs import distinct, slug
+from portal.core.slugs import distinct_name, slug
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.models import (
     Call,
@@ -115,7 +115,7 @@ def options_with_codes(
     for place, code in enumerate(codes):
         if code is None:
             taken = {code for code in codes if code} | {option["code"] for option in existing}
-            codes[place] = distinct(slug((english or norwegian)[place]) or "option", taken)
+            codes[place] = distinct_name(slug((english or norwegian)[place]) or "option", taken)
     return [
         {"code": code or "", "en": en, "nb": nb}
         for code, (en, nb) in zip(codes, pairs, strict=True)
@@ -172,7 +172,7 @@ def is_misspelled(one: str, other: str) -> bool:
 def key_for(label: str, taken: Sequence[str]) -> str:
     """Return the permanent key under which answers to a new question are stored."""
     key = slug(label, between="_")[:40].strip("_") or "question"
-    return distinct(key, [*taken, key] if key.endswith(FIELD_ENDINGS) else taken, between="_")
+    return distinct_name(key, [*taken, key] if key.endswith(FIELD_ENDINGS) else taken, between="_")
 
 
 def fingerprint(form: FormVersion | None) -> str:

@@ -67,7 +67,7 @@ def value_by_scheme(lines: Iterable[SupportLine]) -> Mapping[str, int]:
     return sums
 
 
-def draw(amount: int, among: Iterable[int]) -> Sequence[int]:
+def draw_from_balances(amount: int, among: Iterable[int]) -> Sequence[int]:
     """Split an amount over several balances, using up each before the next."""
     parts = []
     for there in among:

@@ -25,7 +25,7 @@ NOT_ASKED = Sentence(N_("This answer cannot be changed now. Load the page again.
 
 @dataclass(frozen=True, kw_only=True)
 class AnswerInput:
-    """A submitted answer: a value of `answer_values.read`, or a checked upload.
+    """A submitted answer: a value of `answer_values.read_answer`, or a checked upload.
 
     `version` is the one that was on the screen, 0 when there was no answer; None replaces whatever
     is there. `touched` is False when the answer stands as it was shown.
@@ -47,7 +47,7 @@ class AnswersClash(Clash):
         super().__init__(theirs, version=0)
 
 
-def answer(
+def save_answers(
     application: Application, inputs: Sequence[AnswerInput], *, actor: Actor, now: datetime
 ) -> Mapping[str, Answer]:
     """Save the changed answers, all or none, and return all current answers.
@@ -63,7 +63,7 @@ def answer(
     answers = dict(questionnaire.answers)
     changed = [each for each in inputs if is_changed(each, answers.get(each.key))]
     answerable = [each for each in questionnaire.questions if questionnaire.is_answerable(each)]
-    check(changed, {question.key: question for question in answerable}, answers)
+    check_answers(changed, {question.key: question for question in answerable}, answers)
     if application.reference is None:
         replaced = {each.key: answers[each.key].value for each in changed if each.key in answers}
         discard_uploads(application, queries.files_in(answerable, replaced).values())
@@ -89,7 +89,7 @@ def is_changed(entry: AnswerInput, answer: Answer | None) -> bool:
     return entry.value != before and not untouched
 
 
-def check(
+def check_answers(
     changed: Iterable[AnswerInput], questions: Mapping[str, Question], answers: Mapping[str, Answer]
 ) -> None:
     """Validate the answers, and raise AnswersClash on an edit conflict."""

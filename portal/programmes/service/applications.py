@@ -23,16 +23,20 @@ from portal.platform.reminders import was_reminded
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.mails import applications as letters
-from portal.programmes.queries import answers as answer_queries
-from portal.programmes.queries import applications as queries
-from portal.programmes.queries import extensions as extension_queries
+from portal.programmes.queries import (
+    answers as answer_queries,
+    applications as queries,
+    extensions as extension_queries,
+)
 from portal.programmes.queries.answers import Questionnaire
 from portal.programmes.queries.organisations import lock_organisation
 from portal.programmes.queries.programmes import responsible_staff
-from portal.programmes.rules import answers as answer_rules
-from portal.programmes.rules import applications as rules
-from portal.programmes.rules import calls as call_rules
-from portal.programmes.rules import extensions as extension_rules
+from portal.programmes.rules import (
+    answers as answer_rules,
+    applications as rules,
+    calls as call_rules,
+    extensions as extension_rules,
+)
 from portal.programmes.service import company_facts, copies, earlier_answers
 from portal.programmes.service.deadlines import lock_with_deadline
 from portal.programmes.service.withdrawal import end_dependents
@@ -55,7 +59,9 @@ PLACE_SINCE = Sentence(
 WITH_A_PLACE = (ApplicationState.OFFERED, ApplicationState.ACCEPTED)
 
 
-def begin(call: Call, organisation: Organisation, *, actor: Actor, now: datetime) -> Application:
+def begin_application(
+    call: Call, organisation: Organisation, *, actor: Actor, now: datetime
+) -> Application:
     """Begin an organisation's draft, which all of its people can edit.
 
     The programme team may begin one for any organisation, on its behalf. Whoever begins again goes
@@ -96,7 +102,7 @@ def begin(call: Call, organisation: Organisation, *, actor: Actor, now: datetime
     return application
 
 
-def submit(
+def submit_application(
     application: Application, *, seen: str | None = None, actor: Actor, now: datetime
 ) -> ApplicationRevision:
     """Hand a draft to the programme team: freeze what it says, number it, and send the receipt.
@@ -149,7 +155,7 @@ def next_reference(call: Call, *, now: datetime) -> str:
     return answer_rules.reference(year, counters.take_next_number(f"application-{year}"))
 
 
-def withdraw(
+def withdraw_application(
     application: Application,
     *,
     reason: str = "",
@@ -185,7 +191,7 @@ def withdraw(
         )
 
 
-def lapse(application: Application, *, actor: Actor, now: datetime) -> None:
+def lapse_application(application: Application, *, actor: Actor, now: datetime) -> None:
     """End a draft that was not sent in time. The portal does this by itself."""
     lock(application)
     step = APPLICATION.make("lapse", application, actor=actor, now=now)
@@ -196,7 +202,7 @@ def lapse(application: Application, *, actor: Actor, now: datetime) -> None:
     )
 
 
-def remind(application: Application, *, actor: Actor, now: datetime) -> bool:
+def remind_of_deadline(application: Application, *, actor: Actor, now: datetime) -> bool:
     """Send each deadline reminder of a draft once, and return whether mail was sent.
 
     A reminder that was due before the draft was begun is marked as sent, without mail.

@@ -29,8 +29,7 @@ from portal.platform.reminders import was_reminded
 from portal.platform.versions import short_hash
 from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.mails import reviews as letters
-from portal.programmes.queries import assignment as queries
-from portal.programmes.queries import reviews as review_queries
+from portal.programmes.queries import assignment as queries, reviews as review_queries
 from portal.programmes.queries.assignment import DetectedTie
 from portal.programmes.queries.reviews import REMINDERS
 from portal.programmes.rules import assignment as rules
@@ -83,7 +82,7 @@ def assign_unless_tied(
         return None
     earlier = review_queries.review_by(reviewer, application)
     is_new = earlier is None or earlier.state is ReviewState.VOID
-    review = reviews.assign(application, reviewer, actor=actor, now=now)
+    review = reviews.assign_review(application, reviewer, actor=actor, now=now)
     if is_new and review.submitted_at is None:
         mail.queue(letters.to_read(reviewer, 1))
     return review
@@ -98,7 +97,7 @@ def share_out(stage: CallStage, *, seen: str, actor: Actor, now: datetime) -> in
     """Create the reviews of the proposed assignment, and return how many."""
     lock(stage)
     pool = queries.pool(stage)
-    proposal = rules.propose(pool.readers, pool.needs)
+    proposal = rules.propose_assignment(pool.readers, pool.needs)
     if not proposal.pairs:
         raise Refused(NOTHING_TO_GIVE)
     if seen != fingerprint(proposal):
@@ -159,11 +158,11 @@ def take_one_more(
     )  # fmt: skip
     db.session.add(row)
     db.session.flush()
-    reviews.record(ReviewAction.ASSIGNED, row, actor=actor, now=now)
+    reviews.audit_review(ReviewAction.ASSIGNED, row, actor=actor, now=now)
     return row
 
 
-def remind(reviewer: Reviewer, *, now: datetime) -> bool:
+def remind_reviewer(reviewer: Reviewer, *, now: datetime) -> bool:
     """Remind a reviewer of what is due soon, once for each of the days that we remind on."""
     lock(reviewer)
     due = reviewer.stage.reviews_due_at

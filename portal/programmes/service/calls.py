@@ -8,7 +8,7 @@ from uuid import UUID
 from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, Refused
-from portal.core.slugs import distinct, slug
+from portal.core.slugs import distinct_name, slug
 from portal.core.wording import N_, Bilingual, InZone, Sentence, quote_reason
 from portal.extensions import db
 from portal.models import (
@@ -28,20 +28,23 @@ from portal.platform.audit import AuditContext
 from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes.audit_actions import ApplicationAction, ProgrammeAction
-from portal.programmes.mails import calls as letters
-from portal.programmes.mails import reviews as review_letters
+from portal.programmes.mails import calls as letters, reviews as review_letters
 from portal.programmes.mails.interviews import with_talk_off
-from portal.programmes.queries import calls as queries
-from portal.programmes.queries import programmes as programme_queries
-from portal.programmes.queries import questions as question_queries
+from portal.programmes.queries import (
+    calls as queries,
+    programmes as programme_queries,
+    questions as question_queries,
+)
 from portal.programmes.queries.applications import applicants_to_notify
 from portal.programmes.queries.cohorts import lock_cohort
 from portal.programmes.queries.extensions import last_extension
 from portal.programmes.queries.reviews import reviewers_who_owe
 from portal.programmes.queries.stages import stages
-from portal.programmes.rules import calls as rules
-from portal.programmes.rules import offers as offer_rules
-from portal.programmes.rules import questions as question_rules
+from portal.programmes.rules import (
+    calls as rules,
+    offers as offer_rules,
+    questions as question_rules,
+)
 from portal.programmes.service import copies, deadlines, positions, programmes
 from portal.programmes.service.extensions import announce_cancellation
 from portal.programmes.service.withdrawal import end_open_application, release_interview_time
@@ -164,7 +167,7 @@ def require_stages_after(call: Call, terms: CallTerms) -> None:
 def address_for(title: str) -> str:
     """Return a slug that no other call has."""
     base = slug(title) or "call"
-    return distinct(base, programme_queries.taken_slugs(Call.slug, base))
+    return distinct_name(base, programme_queries.taken_slugs(Call.slug, base))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -246,7 +249,7 @@ def remove_criterion(criterion: Criterion, *, actor: Actor, now: datetime) -> No
 def move_criterion(criterion: Criterion, *, up: bool, actor: Actor, now: datetime) -> None:
     """Put a term one place earlier or later."""
     require_draft(criterion.call)
-    positions.shift(list(queries.criteria(criterion.call)), criterion, up=up)
+    positions.shift_row(list(queries.criteria(criterion.call)), criterion, up=up)
     audit.record(ProgrammeAction.CRITERION_CHANGED, criterion.call, actor=actor, now=now)
 
 

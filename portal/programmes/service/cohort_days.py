@@ -17,16 +17,13 @@ from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import CohortAction
-from portal.programmes.mails import cohorts as letters
-from portal.programmes.mails import decisions as decision_letters
-from portal.programmes.queries import cohorts as queries
-from portal.programmes.queries import milestone_templates as template_queries
+from portal.programmes.mails import cohorts as letters, decisions as decision_letters
+from portal.programmes.queries import cohorts as queries, milestone_templates as template_queries
 from portal.programmes.queries.applications import applicants_to_notify
 from portal.programmes.queries.cohort_companies import people_to_notify
 from portal.programmes.queries.figure_requests import earlier_requests, withdrawn_request
 from portal.programmes.queries.offers import open_offers_of
-from portal.programmes.rules import cohorts as rules
-from portal.programmes.rules import figure_times as times
+from portal.programmes.rules import cohorts as rules, figure_times as times
 from portal.programmes.service import figure_requests, milestones
 
 FROM_TO = N_("%(first)s to %(last)s")

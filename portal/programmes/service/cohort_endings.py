@@ -8,7 +8,7 @@ from uuid import UUID
 
 from sqlalchemy import select
 
-from portal.aid.service.ledger import release as release_aid
+from portal.aid.service.ledger import release_room as release_aid
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import Bilingual, Quotation, quote_reason
 from portal.extensions import db
@@ -39,11 +39,9 @@ from portal.programmes.audit_actions import (
     FigureAction,
     ProgrammeAction,
 )
-from portal.programmes.mails import cohort_endings as letters
-from portal.programmes.mails import reviews as review_letters
+from portal.programmes.mails import cohort_endings as letters, reviews as review_letters
 from portal.programmes.mails.interviews import times_offered, with_talk_off
-from portal.programmes.queries import cohort_endings as queries
-from portal.programmes.queries import cohort_sessions as session_queries
+from portal.programmes.queries import cohort_endings as queries, cohort_sessions as session_queries
 from portal.programmes.queries.applications import applicants_to_notify, live_application
 from portal.programmes.queries.cohorts import lock_cohort, people_to_sign, why_it_joined
 from portal.programmes.queries.decisions import lock_pending_decision
@@ -133,7 +131,7 @@ def end_cohort(
         raise Refused(ours)
     step = COHORT.make(move, cohort, actor=actor, now=now)
     for session in session_queries.sessions_to_cancel(cohort, now=now):
-        cohort_sessions.cancel(session, actor=actor, now=now)
+        cohort_sessions.cancel_session(session, actor=actor, now=now)
     for participation in locked.participations:
         end_participation(participation, plan, actor=actor, now=now)
         close_figure_requests(participation, plan, actor=actor, now=now)
@@ -161,18 +159,20 @@ def end_participation(
     if participation.id in {*plan.graduates, *plan.finishers}:
         milestones.drop_open(participation, reason=reason, by_language=texts, actor=actor, now=now)
         if participation.id in plan.graduates:
-            cohorts.move(participation, "graduate", actor=actor, now=now)
+            cohorts.move_participation(participation, "graduate", actor=actor, now=now)
         else:
-            cohorts.move(
+            cohorts.move_participation(
                 participation, "finish", reason=reason, by_language=texts, actor=actor, now=now
             )
             people = cohorts.people_to_tell(participation, now=now)
             why = quote_reason(reason, texts)
             mail.queue(*letters.company_finished(participation, people, reason=why))
     elif participation.id in plan.leavers:
-        cohorts.leave(participation, reason=reason, by_language=texts, actor=actor, now=now)
+        cohorts.leave_cohort(participation, reason=reason, by_language=texts, actor=actor, now=now)
     else:
-        cohorts.terminate(participation, reason=reason, by_language=texts, actor=actor, now=now)
+        cohorts.terminate_participation(
+            participation, reason=reason, by_language=texts, actor=actor, now=now
+        )
 
 
 def end_places_of_duplicate(organisation_id: UUID, *, now: datetime) -> None:
@@ -185,7 +185,7 @@ def end_places_of_duplicate(organisation_id: UUID, *, now: datetime) -> None:
             )
             participation.save_reason(MERGED)
         for request in queries.lock_owed_figures(participation):
-            figure_requests.waive(request, actor=PORTAL, now=now)
+            figure_requests.waive_request(request, actor=PORTAL, now=now)
 
 
 def close_figure_requests(
@@ -200,7 +200,7 @@ def close_figure_requests(
             figure_requests.ask_for_call(latest, now=now)
         return
     for request in owed:
-        figure_requests.waive(request, reason=plan.excuse, actor=actor, now=now)
+        figure_requests.waive_request(request, reason=plan.excuse, actor=actor, now=now)
 
 
 def end_application(
@@ -209,7 +209,7 @@ def end_application(
     """End an application that can lead to no place any more, with its offer, and say why."""
     reason = plan.reason
     if decision := lock_pending_decision(application):
-        decisions.revoke(decision, actor=actor, now=now)
+        decisions.revoke_decision(decision, actor=actor, now=now)
     offer = lock_open_offer(application)
     with db.session.no_autoflush:  # constraints hold only after all changes
         if offer is not None:
@@ -304,7 +304,7 @@ def restore_mentorings_and_sessions(
     if ending is None:
         return
     for mentoring in queries.mentorings_ended_with(cohort, ending):
-        mentorings.resume(mentoring, actor=actor, now=now)
+        mentorings.resume_mentoring(mentoring, actor=actor, now=now)
     for session in session_queries.sessions_cancelled_at(cohort, ending.at, now=now):
         cohort_sessions.bring_back(session, actor=actor, now=now)
 
@@ -347,7 +347,7 @@ def reinstate_participation(
         participation.save_reason(None)
     db.session.flush()
     if not stayed:
-        places.take(participation.cohort_id)
+        places.take_place(participation.cohort_id)
     support.bring_back(participation, actor=actor, now=now)
     support.catch_up_agreement(participation, since=event.at, now=now)
     for request in queries.lock_owed_figures(participation):

@@ -46,7 +46,7 @@ class SessionWords:
     text: str = ""
 
 
-def plan(
+def plan_session(
     cohort: Cohort, words: SessionWords, *, key: UUID, actor: Actor, now: datetime
 ) -> CohortSession:
     """Plan a session under a key, and tell every company; sent twice, it is planned once.
@@ -66,9 +66,9 @@ def plan(
     require_before_end(cohort, words)
     session = CohortSession(id=key, cohort=cohort, changed_at=now, **asdict(words))
     db.session.add(session)
-    record(CohortAction.SESSION_PLANNED, session, actor=actor, now=now)
+    audit_session(CohortAction.SESSION_PLANNED, session, actor=actor, now=now)
     if session.starts_at > now:
-        notify(session, letters.PLANNED, now=now)
+        notify_companies(session, letters.PLANNED, now=now)
     return session
 
 
@@ -78,7 +78,7 @@ def require_before_end(cohort: Cohort, words: SessionWords) -> None:
         raise Mistake("starts_at", Sentence(AFTER_END, {"day": cohort.ends_on}))
 
 
-def edit(
+def edit_session(
     session: CohortSession,
     words: SessionWords,
     *,
@@ -97,27 +97,27 @@ def edit(
     for name, value in asdict(words).items():
         setattr(session, name, value)
     session.changed_at = now
-    record(CohortAction.SESSION_CHANGED, session, actor=actor, now=now)
+    audit_session(CohortAction.SESSION_CHANGED, session, actor=actor, now=now)
     if asdict(words) | {"text": ""} != before | {"text": ""}:
-        notify(session, letters.CHANGED, now=now)
+        notify_companies(session, letters.CHANGED, now=now)
 
 
-def cancel(session: CohortSession, *, actor: Actor, now: datetime) -> None:
+def cancel_session(session: CohortSession, *, actor: Actor, now: datetime) -> None:
     """Cancel a session and tell every company; or say that one did not take place."""
     require_not_cancelled(session, actor=actor)
     if any(each.came for each in queries.attendances(session).values()):
         raise Refused(SOMEBODY_CAME)
     session.cancelled_at = session.changed_at = now
-    record(CohortAction.SESSION_CANCELLED, session, actor=actor, now=now)
+    audit_session(CohortAction.SESSION_CANCELLED, session, actor=actor, now=now)
     if session.starts_at > now:
-        notify(session, letters.CANCELLED, now=now)
+        notify_companies(session, letters.CANCELLED, now=now)
 
 
 def bring_back(session: CohortSession, *, actor: Actor, now: datetime) -> None:
     """Let a session take place after all, because its cohort is back; tell every company."""
     session.cancelled_at, session.changed_at = None, now
-    record(CohortAction.SESSION_PLANNED, session, actor=actor, now=now)
-    notify(session, letters.PLANNED, now=now)
+    audit_session(CohortAction.SESSION_PLANNED, session, actor=actor, now=now)
+    notify_companies(session, letters.PLANNED, now=now)
 
 
 def save_attendance(
@@ -143,7 +143,7 @@ def save_attendance(
         else:
             db.session.add(Attendance(session_id=session.id, participation_id=id, came=id in came))
     session.attendance_at = now
-    record(CohortAction.ATTENDANCE_SAVED, session, actor=actor, now=now)
+    audit_session(CohortAction.ATTENDANCE_SAVED, session, actor=actor, now=now)
 
 
 def require_not_cancelled(session: CohortSession, *, actor: Actor) -> None:
@@ -174,13 +174,15 @@ def why_not_editable(session: CohortSession, *, now: datetime) -> Sentence | Non
     return BEGUN if session.starts_at <= now else None
 
 
-def record(action: CohortAction, session: CohortSession, *, actor: Actor, now: datetime) -> None:
+def audit_session(
+    action: CohortAction, session: CohortSession, *, actor: Actor, now: datetime
+) -> None:
     """Record an action on a session in the cohort's timeline."""
     about = AuditContext(details={"part": session.title})
     audit.record(action, session.cohort, actor=actor, now=now, about=about)
 
 
-def notify(session: CohortSession, words: Words, *, now: datetime) -> None:
+def notify_companies(session: CohortSession, words: Words, *, now: datetime) -> None:
     """Write to the companies of the cohort, to everybody once."""
     mail.queue(*letters.letters(session, queries.readers(session.cohort, now=now), words))
 

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from sqlalchemy import delete, select, update
 
-from portal.aid.service.ledger import release as release_aid
+from portal.aid.service.ledger import release_room as release_aid
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
@@ -34,8 +34,7 @@ from portal.platform.locks import lock
 from portal.platform.organisations import people_of, require_unmerged
 from portal.programmes import places, policy
 from portal.programmes.audit_actions import ApplicationAction, CohortAction
-from portal.programmes.mails import cohorts as letters
-from portal.programmes.mails import decisions as decision_letters
+from portal.programmes.mails import cohorts as letters, decisions as decision_letters
 from portal.programmes.queries import cohorts as queries
 from portal.programmes.queries.applications import applicants_to_notify, live_application
 from portal.programmes.queries.cohort_companies import chosen_companies
@@ -79,7 +78,7 @@ AUDIT_ACTIONS = {
 }
 
 
-def admit(
+def admit_company(
     cohort: Cohort,
     organisation: Organisation,
     *,
@@ -99,7 +98,7 @@ def admit(
     require_unmerged(organisation.id)
     waiting = queries.lock_waiting_applications(cohort.id, organisation.id)
     check_admission(cohort, organisation, joined_on=joined_on, now=now)
-    places.take(cohort.id)
+    places.take_place(cohort.id)
     with calendars_follow(cohort, now=now):
         participation = Participation(
             cohort=cohort,
@@ -210,7 +209,7 @@ def name_next_step(
     audit.record(CohortAction.NEXT_NAMED, participation, actor=actor, now=now, about=about)
 
 
-def move(
+def move_participation(
     participation: Participation,
     name: str,
     *,
@@ -264,11 +263,11 @@ def begin_ready(cohort: Cohort, *, actor: Actor, now: datetime) -> tuple[int, in
         and all(item.done for item in start_items(each))
     ]
     for each in sorted(ready, key=lambda each: each.id):  # the order of locks
-        move(each, "begin", actor=actor, now=now)
+        move_participation(each, "begin", actor=actor, now=now)
     return len(ready), len(new) - len(ready)
 
 
-def finish(
+def finish_participation(
     participation: Participation,
     *,
     reason: str,
@@ -281,11 +280,13 @@ def finish(
     milestones.drop_open(
         participation, reason=reason, by_language=by_language, actor=actor, now=now
     )
-    move(participation, "finish", reason=reason, by_language=by_language, actor=actor, now=now)
+    move_participation(
+        participation, "finish", reason=reason, by_language=by_language, actor=actor, now=now
+    )
     notify_company(participation, now=now)
 
 
-def leave(
+def leave_cohort(
     participation: Participation,
     *,
     reason: str,
@@ -306,7 +307,7 @@ def leave(
         notify_company(participation, now=now)
 
 
-def terminate(
+def terminate_participation(
     participation: Participation,
     *,
     reason: str,
@@ -445,3 +446,10 @@ def release_tasks(person_id: UUID, organisation_id: UUID, *, now: datetime) -> N
         Milestone.participation_id.in_(select(Participation.id).where(ours)),
     )
     db.session.execute(seen_to.values(owner_id=None, version=Milestone.version + 1))
+
+
+#: The names of earlier versions, which other programs may use.
+admit = admit_company
+move = move_participation
+leave = leave_cohort
+terminate = terminate_participation

@@ -27,14 +27,13 @@ from portal.platform.auth.who import actor_of
 from portal.platform.locks import lock
 from portal.programmes import policy
 from portal.programmes.audit_actions import ReviewAction
-from portal.programmes.queries import assignment as assignment_queries
-from portal.programmes.queries import reviews as queries
+from portal.programmes.queries import assignment as assignment_queries, reviews as queries
 from portal.programmes.queries.decisions import lock_pending_decision
 from portal.programmes.queries.programmes import select_accounts
 from portal.programmes.queries.stages import stage_result
 from portal.programmes.rules.reviews import has_joined, why_not_opened
 from portal.programmes.service import assignment, decisions, results, reviews
-from portal.programmes.service.permissions import require
+from portal.programmes.service.permissions import require_permission
 from portal.programmes.workflow import CONFLICT
 
 #: The `void_reason` of a review that a conflict voids.
@@ -50,12 +49,14 @@ class ConflictDetails:
     note: str = ""
 
 
-def answer(review: Review, tie: ConflictDetails | None, *, actor: Actor, now: datetime) -> None:
+def declare_ties(
+    review: Review, tie: ConflictDetails | None, *, actor: Actor, now: datetime
+) -> None:
     """Say whether anything ties one to the applicant: before reading, or once one sees it.
 
     What the portal knows of counts, too. Whoever is tied reads on once staff have judged it.
     """
-    require(policy.writes_review(actor, review))
+    require_permission(policy.writes_review(actor, review))
     if tie is None:
         if reason := why_not_opened(review):
             raise Refused(reason)
@@ -113,28 +114,28 @@ def declare_conflict(
             note=tie.note, created_at=now,
         )  # fmt: skip
         db.session.add(conflict)
-        record(ReviewAction.CONFLICT_TOLD, conflict, actor=actor, now=now)
+        audit_conflict(ReviewAction.CONFLICT_TOLD, conflict, actor=actor, now=now)
     elif conflict.state is ConflictState.CLEARED:
         with db.session.no_autoflush:  # constraints hold only after all changes
             CONFLICT.make("tell_again", conflict, actor=actor, now=now)
             conflict.judged_at = conflict.judged_by_id = None
         conflict.kind, conflict.source, conflict.note = tie.kind, source, tie.note
-        record(ReviewAction.CONFLICT_TOLD, conflict, actor=actor, now=now)
+        audit_conflict(ReviewAction.CONFLICT_TOLD, conflict, actor=actor, now=now)
     return conflict
 
 
-def uphold(conflict: ConflictOfInterest, *, actor: Actor, now: datetime) -> bool:
+def uphold_conflict(conflict: ConflictOfInterest, *, actor: Actor, now: datetime) -> bool:
     """Keep somebody from an application: what they read of it does not count.
 
     Return whether a decision or an agreed score of theirs was taken back too.
     """
     lock(conflict.application)
-    judge(conflict, "uphold", actor=actor, now=now)
+    judge_conflict(conflict, "uphold", actor=actor, now=now)
     for review in queries.reviews_of(conflict.person_id, conflict.application_id):
         if review.state is not ReviewState.VOID:
             reviews.take_away(review, reason=TIED, actor=actor, now=now)
     had_part = revoke_contributions(conflict.application, conflict.person_id, actor=actor, now=now)
-    record(ReviewAction.CONFLICT_UPHELD, conflict, actor=actor, now=now)
+    audit_conflict(ReviewAction.CONFLICT_UPHELD, conflict, actor=actor, now=now)
     return had_part
 
 
@@ -155,7 +156,7 @@ def revoke_contributions(
     accounts = set(db.session.scalars(select_accounts(person_id)))
     decision = lock_pending_decision(application)
     if decision and accounts & {decision.prepared_by_id, decision.approved_by_id}:
-        decisions.revoke(decision, actor=actor, now=now)
+        decisions.revoke_decision(decision, actor=actor, now=now)
         had_part = True
     result = stage_result(application.id, stage_id) if stage_id else None
     if result and result.agreed_by_id in accounts:
@@ -164,27 +165,27 @@ def revoke_contributions(
     return had_part
 
 
-def clear(conflict: ConflictOfInterest, *, actor: Actor, now: datetime) -> None:
+def clear_conflict(conflict: ConflictOfInterest, *, actor: Actor, now: datetime) -> None:
     """Let somebody read an application: what they had handed in counts as before."""
     if actor_of(conflict.person, now=now).is_own(conflict.application.organisation_id):
         raise Refused(Sentence(OWN_COMPANY, {"name": conflict.person.name}))
-    judge(conflict, "clear", actor=actor, now=now)
+    judge_conflict(conflict, "clear", actor=actor, now=now)
     for review in queries.reviews_of(conflict.person_id, conflict.application_id):
         review.independent_since = review.independent_since or now
         can_count = review.submitted_at or review.reviewer.state is ReviewerState.READY
         if review.state is ReviewState.VOID and review.void_reason == TIED and can_count:
-            reviews.restore(review, actor=actor, now=now)
-    record(ReviewAction.CONFLICT_CLEARED, conflict, actor=actor, now=now)
+            reviews.restore_review(review, actor=actor, now=now)
+    audit_conflict(ReviewAction.CONFLICT_CLEARED, conflict, actor=actor, now=now)
 
 
-def judge(conflict: ConflictOfInterest, move: str, *, actor: Actor, now: datetime) -> None:
+def judge_conflict(conflict: ConflictOfInterest, move: str, *, actor: Actor, now: datetime) -> None:
     """Make the move of a conflict, and store who judged it and when."""
     with db.session.no_autoflush:  # constraints hold only after all changes
         CONFLICT.make(move, conflict, actor=actor, now=now)
         conflict.judged_at, conflict.judged_by_id = now, actor.id
 
 
-def record(
+def audit_conflict(
     action: ReviewAction, conflict: ConflictOfInterest, *, actor: Actor, now: datetime
 ) -> None:
     """Record an internal event in the application's timeline."""

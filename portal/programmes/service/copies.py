@@ -19,8 +19,7 @@ from portal.models import (
     Section,
     StoredFile,
 )
-from portal.programmes.queries import answers as answer_queries
-from portal.programmes.queries import calls as queries
+from portal.programmes.queries import answers as answer_queries, calls as queries
 from portal.programmes.queries.stages import stages
 
 OF_A_TERM = ("position", "text_en", "text_nb", "measure", "at_least", "at_most")

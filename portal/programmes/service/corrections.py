@@ -20,7 +20,7 @@ from portal.programmes.rules import answers as rules
 from portal.programmes.rules.applications import CORRECTION
 from portal.programmes.service import reopenings
 from portal.programmes.service.answers import AnswerInput, save_answer
-from portal.programmes.service.applications import CHANGED, make_revision, submit
+from portal.programmes.service.applications import CHANGED, make_revision, submit_application
 from portal.programmes.service.deadlines import forget_reminder, lock_with_deadline
 
 CHANGED_SINCE = Sentence(
@@ -33,7 +33,7 @@ CORRECTED_SINCE = Sentence(
 )
 
 
-def send(
+def send_answers(
     application: Application, *, seen: str | None = None, actor: Actor, now: datetime
 ) -> ApplicationRevision:
     """Send a draft, or let changed answers take the place of those that were sent.
@@ -44,7 +44,7 @@ def send(
     lock_with_deadline(application)
     queries.refresh_answers(application)
     if application.state is ApplicationState.DRAFT:
-        return submit(application, seen=seen, actor=actor, now=now)
+        return submit_application(application, seen=seen, actor=actor, now=now)
     if not policy.binds_applicant(actor, application):
         raise NotAllowed
     questionnaire = queries.questionnaire_of(application)
@@ -66,11 +66,13 @@ def send(
     people = applicants_to_notify(application, now=now)
     mail.queue(*letters.correction_receipt(application, revision, people=people))
     if application.reopening is not None:
-        reopenings.report(application, application.reopening, revision, now=now)
+        reopenings.announce_correction(application, application.reopening, revision, now=now)
     return revision
 
 
-def drop(application: Application, *, seen: str | None = None, actor: Actor, now: datetime) -> None:
+def drop_correction(
+    application: Application, *, seen: str | None = None, actor: Actor, now: datetime
+) -> None:
     """Put back the answers as they were sent. `seen` is the fingerprint of what is dropped."""
     if not policy.edits_application(actor, application):
         raise NotAllowed
@@ -87,7 +89,7 @@ def drop(application: Application, *, seen: str | None = None, actor: Actor, now
     publish_or_discard_files(application, sent=())
 
 
-def remind(application: Application, *, actor: Actor, now: datetime) -> bool:
+def remind_of_correction(application: Application, *, actor: Actor, now: datetime) -> bool:
     """Remind once of a correction that is not sent. Return whether letters were written."""
     lock(application)
     if rules.not_answerable(application, now=now) or was_reminded(application.id, CORRECTION):

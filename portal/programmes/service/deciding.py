@@ -3,10 +3,10 @@
 from portal.programmes.service.decisions import (
     Check,
     DecisionWords,
-    approve,
-    prepare,
-    publish,
-    revoke,
+    approve_decision as approve,
+    prepare_decision as prepare,
+    publish_decision as publish,
+    revoke_decision as revoke,
 )
 
 __all__ = ["Check", "DecisionWords", "approve", "prepare", "publish", "revoke"]

@@ -33,15 +33,13 @@ from portal.programmes.queries.cohorts import earlier_place, lock_cohort
 from portal.programmes.queries.decisions import Checklist, ChecklistItem
 from portal.programmes.queries.organisations import lock_organisation
 from portal.programmes.queries.stages import stages
-from portal.programmes.rules import answers as answer_rules
-from portal.programmes.rules import calls as call_rules
-from portal.programmes.rules import decisions as rules
+from portal.programmes.rules import answers as answer_rules, calls as call_rules, decisions as rules
 from portal.programmes.rules.applications import promised_on
 from portal.programmes.rules.reopenings import being_corrected
 from portal.programmes.rules.stages import next_stage
 from portal.programmes.service import corrections, offers, support
 from portal.programmes.service.copies import take_files_back
-from portal.programmes.service.permissions import require
+from portal.programmes.service.permissions import require_permission
 from portal.programmes.service.results import drop_barred_score, enter_stage
 from portal.programmes.service.withdrawal import release_interview_time
 from portal.programmes.workflow import APPLICATION, DECISION
@@ -99,7 +97,7 @@ def fill_checklist(
     now: datetime,
 ) -> None:
     """Say of each criterion whether the application meets it. `version` is what was on screen."""
-    require(policy.assesses_application(actor, application))
+    require_permission(policy.assesses_application(actor, application))
     lock(application)
     if reason := rules.not_checkable(application):
         raise Refused(reason)
@@ -168,7 +166,7 @@ def enter_first_stage(application: Application) -> None:
         enter_stage(application, first)
 
 
-def prepare(
+def prepare_decision(
     application: Application,
     words: DecisionWords,
     *,
@@ -181,7 +179,7 @@ def prepare(
     Whoever worded it last has prepared it, and somebody else has to approve it. `version` is that
     of the prepared decision on the screen, 0 when there was none.
     """
-    require(policy.assesses_application(actor, application))
+    require_permission(policy.assesses_application(actor, application))
     lock(application)
     db.session.refresh(application, ["reopening"])
     if reason := rules.not_assessed(application) or being_corrected(application, now=now):
@@ -225,7 +223,7 @@ def decision_values(decision: ApplicationDecision) -> dict[str, object]:
     return values | {"feedback": texts[0], "reason_again": texts[1]}
 
 
-def approve(
+def approve_decision(
     decision: ApplicationDecision, *, seen: int | None = None, actor: Actor, now: datetime
 ) -> bool:
     """Approve a decision that somebody else prepared, and return whether it is approved.
@@ -253,12 +251,12 @@ def approve(
 
 def take_over(decision: ApplicationDecision, *, actor: Actor, now: datetime) -> None:
     """Make the actor the preparer of a decision, without changing it."""
-    require(policy.approves_decision(actor, decision))
+    require_permission(policy.approves_decision(actor, decision))
     decision.prepared_by_id = actor.id
     record_for_staff(ApplicationAction.DECISION_TAKEN_OVER, decision, actor=actor, now=now)
 
 
-def revoke(decision: ApplicationDecision, *, actor: Actor, now: datetime) -> None:
+def revoke_decision(decision: ApplicationDecision, *, actor: Actor, now: datetime) -> None:
     """Revoke a decision that is not published."""
     lock(decision.application)
     lock(decision)
@@ -274,7 +272,7 @@ def record_for_staff(
     audit.record(action, decision.application, actor=actor, now=now, about=about)
 
 
-def publish(decision: ApplicationDecision, *, actor: Actor, now: datetime) -> None:
+def publish_decision(decision: ApplicationDecision, *, actor: Actor, now: datetime) -> None:
     """Let an approved decision take effect, and tell the applicant."""
     lock(decision.application)
     lock(decision)
@@ -337,7 +335,7 @@ def apply_decision(decision: ApplicationDecision, *, actor: Actor, now: datetime
         support.hold_package(offer, now=now)
     talk = release_interview_time(application, now=now)
     if decision.outcome is Outcome.ADVANCE:
-        advance(application)
+        advance_application(application)
     about = AuditContext(organisation_id=application.organisation_id, step=step)
     action = ApplicationAction.DECISION_PUBLISHED
     audit.record(action, application, actor=actor, now=now, about=about)
@@ -387,7 +385,7 @@ def assess_again(
     mail.queue(*letters.assessed_again(application, why, people))
 
 
-def advance(application: Application) -> None:
+def advance_application(application: Application) -> None:
     """Let an application reach the next stage. Raises Refused when there is none any more."""
     stage = stage_after(application)
     if stage is None:

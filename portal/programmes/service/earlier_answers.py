@@ -78,7 +78,7 @@ def copy_file(application: str, *, key: str, file: str, sent_at: str) -> None:
         add_answer(draft, key, str(copy.id), sent_at=datetime.fromisoformat(sent_at))
 
 
-def confirm(application: Application, keys: Iterable[str]) -> None:
+def confirm_answers(application: Application, keys: Iterable[str]) -> None:
     """Mark prefilled answers as confirmed once their page is saved.
 
     Their versions stay, so that a concurrent edit does not clash.

@@ -34,7 +34,7 @@ from portal.programmes.workflow import APPLICATION
 OWN = Sentence(N_("Somebody else on the team gives more time to an organisation of yours."))
 
 
-def extend(
+def extend_deadline(
     call: Call,
     organisation: Organisation,
     *,
@@ -66,8 +66,8 @@ def extend(
     extension.until, extension.reason, extension.granted_by_id = until, reason, actor.id
     extension.save_reason(by_language)
     application = application or queries.lapsed_application(call, organisation.id)
-    record(call, extension, application, actor=actor, now=now)
-    people = readers(organisation.id, application, now=now)
+    apply_extension(call, extension, application, actor=actor, now=now)
+    people = people_to_notify(organisation.id, application, now=now)
     mail.queue(*letters.extension_notice(call, extension, people))
     return extension
 
@@ -85,7 +85,7 @@ def take_back(extension: DeadlineExtension, *, actor: Actor, now: datetime) -> N
     sent = organisation_id in queries.sent_since(call)
     if refusal := rules.not_taken_back(extension, sent=sent, now=now):
         raise Refused(refusal)
-    people = readers(organisation_id, application, now=now)
+    people = people_to_notify(organisation_id, application, now=now)
     mail.queue(*letters.taken_back(extension, people, now=now))
     extension.until = min(extension.created_at, call.closes_at)
     if application is not None:
@@ -115,7 +115,7 @@ def unused_extensions(call: Call, *, now: datetime) -> Sequence[DeadlineExtensio
     return [each for each in running if not live_application(call, each.organisation_id)]
 
 
-def readers(
+def people_to_notify(
     organisation_id: UUID, application: Application | None, *, now: datetime
 ) -> Sequence[Person]:
     """Return who hears of more time: those who bind the organisation, and who leads its draft."""
@@ -124,7 +124,7 @@ def readers(
     return applicants_to_notify(application, now=now)
 
 
-def record(
+def apply_extension(
     call: Call,
     extension: DeadlineExtension,
     application: Application | None,

@@ -36,9 +36,9 @@ from portal.programmes.rules.figure_times import OVER, SILENT_AFTER, STILL_ASKED
 from portal.programmes.service.figure_requests import (
     add_figures_of_end,
     ask_again,
+    audit_request,
     extend_deadline,
-    record,
-    waive,
+    waive_request,
     write_to_company,
 )
 from portal.programmes.workflow import FIGURES
@@ -88,7 +88,7 @@ class SubmittedAnswer:
     version: int | None
 
 
-def answer(request: FigureRequest, submission: SubmittedAnswer, *, now: datetime) -> None:
+def answer_request(request: FigureRequest, submission: SubmittedAnswer, *, now: datetime) -> None:
     """Take the figures that a company tells by its link. Sent twice, they are saved once."""
     lock(request)
     if is_repeated(request, submission) and request.state is FigureRequestState.ANSWERED:
@@ -103,12 +103,12 @@ def answer(request: FigureRequest, submission: SubmittedAnswer, *, now: datetime
     save_values(request, submission, actor=PORTAL, now=now)
     if submission.reply is not None:
         request.reply = submission.reply
-    record(FigureAction.ANSWERED, request, actor=PORTAL, now=now)
+    audit_request(FigureAction.ANSWERED, request, actor=PORTAL, now=now)
     waive_earlier(request, actor=PORTAL, now=now)
     propagate_closure(request, was_over=was_over, actor=PORTAL, now=now)
 
 
-def enter(
+def enter_figures(
     request: FigureRequest, submission: SubmittedAnswer, *, actor: Actor, now: datetime
 ) -> None:
     """Save figures that staff learned elsewhere, with their source."""
@@ -124,7 +124,7 @@ def enter(
         request.accepted_at, request.accepted_by_id = now, actor.id
         request.contact_email = ""
         close_question(request)
-    record(
+    audit_request(
         FigureAction.ENTERED, request, note=submission.source, internal=True, actor=actor, now=now
     )
     waive_earlier(request, actor=actor, now=now)
@@ -181,7 +181,7 @@ def ask_company(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
         ask_elsewhere(request, now=now)
 
 
-def accept(
+def accept_figures(
     request: FigureRequest, *, shown_at: datetime | None = None, actor: Actor, now: datetime
 ) -> None:
     """Accept the figures of a company, unless it changed them after they were shown."""
@@ -192,7 +192,7 @@ def accept(
     request.accepted_at, request.accepted_by_id = now, actor.id
     request.contact_email = ""
     close_question(request)
-    record(FigureAction.ACCEPTED, request, actor=actor, now=now)
+    audit_request(FigureAction.ACCEPTED, request, actor=actor, now=now)
 
 
 def is_answered_since(request: FigureRequest, moment: datetime | None) -> bool:
@@ -212,7 +212,7 @@ def accept_all(
     waiting = db.session.scalars(unread.limit(MOST_AT_ONCE))
     requests = [each for each in waiting if not is_answered_since(each, shown_at)]
     for request in requests:
-        accept(request, shown_at=shown_at, actor=actor, now=now)
+        accept_figures(request, shown_at=shown_at, actor=actor, now=now)
     return len(requests)
 
 
@@ -237,7 +237,7 @@ def ask_back(
     if request.moment is FigureMoment.END:  # it may have been answered as a quarter
         add_figures_of_end(request)
     extend_deadline(request, today(now=now) + 2 * SILENT_AFTER)
-    record(FigureAction.RETURNED, request, actor=actor, now=now)
+    audit_request(FigureAction.RETURNED, request, actor=actor, now=now)
     write_to_company(request, letters.question_letters, now=now)
 
 
@@ -266,7 +266,7 @@ def waive_earlier(request: FigureRequest, *, actor: Actor, now: datetime) -> Non
     if not is_gone:
         earlier = earlier.where(~is_owed())
     for each in db.session.scalars(earlier.with_for_update()):
-        waive(each, actor=actor, now=now)
+        waive_request(each, actor=actor, now=now)
 
 
 def propagate_closure(
@@ -318,7 +318,7 @@ def waive_elsewhere(request: FigureRequest, *, corrects: bool, actor: Actor, now
         )
     for each in db.session.scalars(others.with_for_update()):
         if each.state in queries.UNANSWERED:
-            waive(each, actor=actor, now=now)
+            waive_request(each, actor=actor, now=now)
         if each.as_of >= request.as_of - STILL_ASKED:
             each.fate = request.fate
 

@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import select
 
 from portal.core.errors import Mistake, Refused
-from portal.core.slugs import distinct, slug
+from portal.core.slugs import distinct_name, slug
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import (
@@ -116,7 +116,7 @@ def make_figure(words: FigureWords, *, actor: Actor, now: datetime) -> Figure:
     require_new_names(words)
     require_possible_sum(words)
     base_key = (slug(words.name_en or words.name_nb) or "figure").replace("-", "_")
-    key = distinct(base_key, set(db.session.scalars(select(Figure.key))))
+    key = distinct_name(base_key, set(db.session.scalars(select(Figure.key))))
     figure = Figure(key=key, created_at=now, **asdict(words))
     db.session.add(figure)
     audit.record(FigureAction.MADE, figure, actor=actor, now=now)

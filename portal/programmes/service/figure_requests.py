@@ -43,8 +43,7 @@ from portal.platform.organisations import (
 from portal.platform.reminders import was_reminded
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.mails import figures as letters
-from portal.programmes.queries import figure_requests as queries
-from portal.programmes.queries import register_lookups
+from portal.programmes.queries import figure_requests as queries, register_lookups
 from portal.programmes.queries.portfolio_scope import is_withdrawn
 from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.queries.register_figures import record_to_use, register_figures
@@ -68,7 +67,7 @@ def ask_participant(participation: Participation, *, now: datetime) -> FigureReq
     cohort = participation.cohort
     days = participation.joined_on, participation.left_on, cohort.starts_on, cohort.ends_on
     when = times.times_of_stay(ParticipationPeriod(*days, today(now=participation.created_at)))
-    return ask(participation, when, cohort.programme_id, now=now)
+    return request_figures(participation, when, cohort.programme_id, now=now)
 
 
 def ask_applicant(application: Application, *, now: datetime) -> FigureRequest | None:
@@ -77,10 +76,10 @@ def ask_applicant(application: Application, *, now: datetime) -> FigureRequest |
     if application.figures_agreed_at is None or application.ended_at is None:
         return None
     when = times.times_afterwards(today(now=application.ended_at))
-    return ask(application, when, application.call.programme_id, now=now)
+    return request_figures(application, when, application.call.programme_id, now=now)
 
 
-def ask(
+def request_figures(
     place: Participation | Application,
     when: Iterable[FigureTime],
     programme_id: UUID,
@@ -104,20 +103,20 @@ def ask(
         CompanyFate.UNREACHABLE if is_unreachable else queries.end_reported_elsewhere(place)
     )
     if withdrawn := queries.withdrawn_request(place, due.as_of):  # a day has one request
-        return renew(withdrawn, due, fate=company_state, now=now)
+        return renew_request(withdrawn, due, fate=company_state, now=now)
     request = make_request(place, due, now=now)
     request.figures = [each.figure for each in plan if each.figure and times.is_asked_at(each, due)]
     request.asks_fate = all(times.is_asked_at(each, due) for each in plan if not each.figure)
     if company_state:
         request.state, request.fate = FigureRequestState.WAIVED, company_state
     db.session.add(request)
-    record(FigureAction.ASKED, request, internal=bool(company_state), actor=PORTAL, now=now)
+    audit_request(FigureAction.ASKED, request, internal=bool(company_state), actor=PORTAL, now=now)
     if not company_state:
         write_to_company(request, letters.request_letters, now=now)
     return request
 
 
-def renew(
+def renew_request(
     request: FigureRequest, due: FigureTime, *, fate: CompanyFate | None, now: datetime
 ) -> FigureRequest:
     """Make a request again that was taken back; a `fate` that is known is its answer."""
@@ -172,7 +171,7 @@ def write_to_company(request: FigureRequest, letter: Write, *, now: datetime) ->
         mail.queue(letters.colleague_letter(request, written_in=written_in, is_late=is_late))
 
 
-def remind(request: FigureRequest, *, now: datetime) -> None:
+def remind_company(request: FigureRequest, *, now: datetime) -> None:
     """Remind a company of what it was asked, before the last day and after it, once each."""
     lock(request)
     rule = queries.RULES.get((request.state, request.due_on <= today(now=now)))
@@ -183,7 +182,7 @@ def remind(request: FigureRequest, *, now: datetime) -> None:
     place = request.participation
     if request.moment is FigureMoment.START and place and queries.end_reported_elsewhere(place):
         return  # it stays open for staff to fill in, since all else is compared with it
-    record(FigureAction.REMINDED, request, actor=PORTAL, now=now)
+    audit_request(FigureAction.REMINDED, request, actor=PORTAL, now=now)
     is_late = request.due_on < today(now=now)
     write_to_company(request, partial(letters.reminder_letters, is_late=is_late), now=now)
 
@@ -199,7 +198,7 @@ def send_again(
         return
     extend_deadline(request, today(now=now) + 2 * times.SILENT_AFTER)
     request.asked_again_at = now
-    record(FigureAction.SENT_AGAIN, request, actor=actor, now=now)
+    audit_request(FigureAction.SENT_AGAIN, request, actor=actor, now=now)
     is_question = request.state is FigureRequestState.RETURNED
     write_to_company(
         request, letters.question_letters if is_question else letters.request_letters, now=now
@@ -239,7 +238,7 @@ def look_up(request: FigureRequest, *, now: datetime) -> None:
     company_record = record_to_use(request.organisation)
     if closure := closure_figure(company_record):
         if request.state in queries.UNANSWERED:
-            waive(request, reason=closure.source, actor=PORTAL, now=now)
+            waive_request(request, reason=closure.source, actor=PORTAL, now=now)
         is_newest = not register_lookups.has_later_request(request)
         if is_newest and not was_in_business(request, company_record):
             request.fate = CompanyFate.CLOSED
@@ -277,7 +276,7 @@ def save_register_values(
     ]
     if new_values:
         db.session.add_all(new_values)
-        record(FigureAction.LOOKED_UP, request, actor=PORTAL, now=now)
+        audit_request(FigureAction.LOOKED_UP, request, actor=PORTAL, now=now)
 
 
 def hand_over(
@@ -300,7 +299,7 @@ def hand_over(
     others = [each for each in others if keep is None or each in keep]
     request.contact_email = " ".join([*others, address])
     db.session.flush()
-    record(FigureAction.HANDED_OVER, request, actor=PORTAL, now=now)
+    audit_request(FigureAction.HANDED_OVER, request, actor=PORTAL, now=now)
     mail.queue(letters.colleague_letter(request, is_late=request.due_on < today(now=now)))
 
 
@@ -334,21 +333,21 @@ def stop_asking(application: Application, *, actor: Actor, now: datetime) -> Non
         FigureRequest.application_id == application.id, FigureRequest.state.in_(queries.UNANSWERED)
     )
     for request in db.session.scalars(open_ones.with_for_update()):
-        withdraw(request, actor=actor, now=now)
+        withdraw_request(request, actor=actor, now=now)
 
 
-def withdraw(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
+def withdraw_request(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
     """Take back a request whose cause was undone. It is made again if its day is due once more."""
     step = FIGURES.make("waive", request, actor=PORTAL, now=now)
     request.withdrawn, request.contact_email = True, ""
-    record(FigureAction.WITHDRAWN, request, step=step, actor=actor, now=now)
+    audit_request(FigureAction.WITHDRAWN, request, step=step, actor=actor, now=now)
 
 
-def waive(request: FigureRequest, *, reason: str = "", actor: Actor, now: datetime) -> None:
+def waive_request(request: FigureRequest, *, reason: str = "", actor: Actor, now: datetime) -> None:
     """Waive a request, and remove the addresses of colleagues from it."""
     step = FIGURES.make("waive", request, actor=PORTAL, now=now)
     request.withdrawn, request.contact_email = False, ""
-    record(FigureAction.WAIVED, request, step=step, note=reason, actor=actor, now=now)
+    audit_request(FigureAction.WAIVED, request, step=step, note=reason, actor=actor, now=now)
 
 
 def ask_again(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
@@ -357,7 +356,7 @@ def ask_again(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
     step = FIGURES.make("ask_again", request, actor=actor, now=now)
     request.fate = request.answered_at = request.accepted_at = request.accepted_by_id = None
     extend_deadline(request, today(now=now) + times.ANSWER_WITHIN)
-    record(FigureAction.ASKED_AGAIN, request, step=step, actor=actor, now=now)
+    audit_request(FigureAction.ASKED_AGAIN, request, step=step, actor=actor, now=now)
     write_to_company(request, letters.request_letters, now=now)
 
 
@@ -383,7 +382,7 @@ def count_as_during(participation: Participation, *, actor: Actor, now: datetime
     )
     for request in db.session.scalars(requests.order_by(FigureRequest.as_of).with_for_update()):
         if request.state is FigureRequestState.OPEN:  # one that staff ask about has an answer
-            withdraw(request, actor=actor, now=now)
+            withdraw_request(request, actor=actor, now=now)
         months = max(months + 1, (request.as_of - first).days // 30)
         request.moment, request.months = FigureMoment.DURING, months
 
@@ -418,7 +417,7 @@ def withdraw_after(day: date, place: Participation, *, actor: Actor, now: dateti
         FigureRequest.as_of > day,
     )
     for request in db.session.scalars(requests.order_by(FigureRequest.id).with_for_update()).all():
-        withdraw(request, actor=actor, now=now)
+        withdraw_request(request, actor=actor, now=now)
 
 
 def withdraw_early_starts(cohort: Cohort, *, actor: Actor, now: datetime) -> None:
@@ -440,10 +439,10 @@ def withdraw_early_starts(cohort: Cohort, *, actor: Actor, now: datetime) -> Non
         FigureRequest.as_of < cohort.starts_on,
     )
     for request in db.session.scalars(requests.order_by(FigureRequest.id).with_for_update()).all():
-        withdraw(request, actor=actor, now=now)
+        withdraw_request(request, actor=actor, now=now)
 
 
-def record(
+def audit_request(
     action: FigureAction,
     request: FigureRequest,
     *,

@@ -16,7 +16,7 @@ from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.service.figure_requests import stop_asking
 
 
-def agree(application: Application, *, actor: Actor, now: datetime) -> None:
+def save_consent(application: Application, *, actor: Actor, now: datetime) -> None:
     """Save the consent to be asked for figures. Whoever agreed becomes lead if there is none."""
     if not policy.binds_applicant(actor, application):
         raise NotAllowed
@@ -24,7 +24,7 @@ def agree(application: Application, *, actor: Actor, now: datetime) -> None:
     if application.figures_agreed_at is None:
         application.figures_agreed_at = now
         application.lead_id = application.lead_id or actor.id
-        record(ApplicationAction.FIGURES_AGREED, application, actor=actor, now=now)
+        audit_consent(ApplicationAction.FIGURES_AGREED, application, actor=actor, now=now)
 
 
 def take_back(application: Application, *, actor: Actor, now: datetime) -> None:
@@ -50,10 +50,10 @@ def withdraw_consent(application: Application, *, actor: Actor, now: datetime) -
         if application.cleared_at is not None:
             application.remove_contact()
         stop_asking(application, actor=actor, now=now)
-        record(ApplicationAction.FIGURES_TAKEN_BACK, application, actor=actor, now=now)
+        audit_consent(ApplicationAction.FIGURES_TAKEN_BACK, application, actor=actor, now=now)
 
 
-def record(
+def audit_consent(
     action: ApplicationAction, application: Application, *, actor: Actor, now: datetime
 ) -> None:
     """Record it in the timeline of the application."""

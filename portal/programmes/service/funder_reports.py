@@ -56,7 +56,7 @@ PAID = Sentence(
 STEPS = len(SECTIONS) + 2
 
 
-def begin(
+def begin_report(
     programme: Programme,
     from_on: date,
     to_on: date,
@@ -104,7 +104,7 @@ def make_step(report_id: UUID, number: int, *, now: datetime) -> None:
     report.progress = number + 1
 
 
-def finish(report_id: UUID, *, now: datetime) -> None:
+def finish_report(report_id: UUID, *, now: datetime) -> None:
     """Add the comparison with the last report, and mark the report as a draft."""
     report = queries.any_report(report_id)
     if report is None or report.state is not ReportState.MAKING:
@@ -196,7 +196,7 @@ def freeze_disclosure(*, now: datetime) -> None:
         report.content = report.content | {"sections": sections, "disclosure_frozen": True}
 
 
-def discard(report: FunderReport, *, actor: Actor, now: datetime) -> None:
+def discard_report(report: FunderReport, *, actor: Actor, now: datetime) -> None:
     """Throw away a report that nobody was given."""
     lock(report)
     if not policy.manages_report(actor, report):
@@ -210,8 +210,8 @@ def discard(report: FunderReport, *, actor: Actor, now: datetime) -> None:
 def make_again(report: FunderReport, *, actor: Actor, now: datetime) -> FunderReport:
     """Make a report afresh that nobody was given, after its records were put right."""
     programme, first, last = report.programme, report.from_on, report.to_on
-    discard(report, actor=actor, now=now)
-    return begin(programme, first, last, actor=actor, now=now)
+    discard_report(report, actor=actor, now=now)
+    return begin_report(programme, first, last, actor=actor, now=now)
 
 
 def plan_spending(

@@ -9,8 +9,7 @@ from portal.core.errors import Refused
 from portal.core.wording import N_, InZone, Sentence
 from portal.extensions import db
 from portal.models import Actor, Application, ApplicationState, Call
-from portal.programmes.queries import decisions as decision_queries
-from portal.programmes.queries import intake as queries
+from portal.programmes.queries import decisions as decision_queries, intake as queries
 from portal.programmes.rules.answers import not_answerable
 from portal.programmes.service import decisions
 from portal.programmes.service.decisions import Check

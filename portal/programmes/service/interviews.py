@@ -18,7 +18,7 @@ from portal.programmes.mails import interviews as letters
 from portal.programmes.queries import interviews as queries
 from portal.programmes.queries.applications import applicants_to_notify
 from portal.programmes.queries.programmes import responsible_staff
-from portal.programmes.service.permissions import require
+from portal.programmes.service.permissions import require_permission
 
 MOST_AT_ONCE = 50
 PAST = Sentence(N_("This time has passed. Choose a later one."))
@@ -92,7 +92,7 @@ def remove_time(time: InterviewTime, *, actor: Actor, now: datetime) -> None:
 
 def take_time(application: Application, id: UUID, *, actor: Actor, now: datetime) -> None:
     """Take a time for a talk; one that was taken before is free again."""
-    require(policy.fills_in_application(actor, application))
+    require_permission(policy.fills_in_application(actor, application))
     lock(application)
     if application.state is not ApplicationState.IN_REVIEW:
         raise Refused(NOT_ASKED)

@@ -9,8 +9,7 @@ from portal.core.alphabet import name_key
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Bilingual, Sentence, list_names
 from portal.models import Actor, Application, CallStage
-from portal.programmes.queries import decisions as decision_queries
-from portal.programmes.queries import many_decisions as queries
+from portal.programmes.queries import decisions as decision_queries, many_decisions as queries
 from portal.programmes.queries.decisions import lock_applications
 from portal.programmes.rules import decisions as rules
 from portal.programmes.service import decisions
@@ -50,7 +49,7 @@ def prepare_together(
             without.append(application)
             continue
         try:
-            decisions.prepare(application, own, actor=actor, now=now)
+            decisions.prepare_decision(application, own, actor=actor, now=now)
         except Refused as refusal:
             why = {"applicant": application.applicant_name, "reason": refusal.reason}
             raise Mistake("applications", Sentence(N_("%(applicant)s: %(reason)s"), why)) from None
@@ -105,7 +104,7 @@ def fill_gaps(text: str, values: Mapping[str, str]) -> str:
 def approve_together(seen: Mapping[UUID, int], *, actor: Actor, now: datetime) -> int:
     """Agree to several decisions as they were read, all or none; return how many are approved."""
     return sum(
-        decisions.approve(
+        decisions.approve_decision(
             decision_queries.decision(id, actor=actor), seen=version, actor=actor, now=now
         )
         for id, version in sorted(seen.items())

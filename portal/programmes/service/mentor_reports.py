@@ -21,9 +21,9 @@ from portal.programmes.queries.mentorings import mentorings_of_company
 from portal.programmes.rules.mentor_sessions import agreed_points, effective_outcome, is_confirmed
 from portal.programmes.service import milestones
 from portal.programmes.service.locks import require_in_cohort
-from portal.programmes.service.mentor_sessions import ENDED, local_day, record
+from portal.programmes.service.mentor_sessions import ENDED, audit_session, local_day
 from portal.programmes.service.milestones import MilestoneWords
-from portal.programmes.service.permissions import require
+from portal.programmes.service.permissions import require_permission
 from portal.programmes.workflow import MENTOR_SESSION
 
 PLANNED = Sentence(N_("These are milestones already."))
@@ -47,7 +47,7 @@ class Notes:
     minutes: int | None = None
 
 
-def report(
+def report_session(
     session: MentorSession,
     absent: SessionSide | None,
     notes: Notes | None = None,
@@ -66,20 +66,22 @@ def report(
     if seen_minutes not in {None, minutes}:
         raise Refused(Sentence(OTHER_LENGTH, {"minutes": minutes}))
     if notes is not None:
-        require(policy.is_session_mentor(actor, session))
-        write(session, notes)
+        require_permission(policy.is_session_mentor(actor, session))
+        store_notes(session, notes)
         if absent is None and notes.minutes:
             change_length(session, notes.minutes)
     outcome, by_mentor = SessionWord.about(absent), policy.is_session_mentor(actor, session)
     counts = effective_outcome(session, outcome, by_mentor=by_mentor)
-    make("miss" if counts.absent else "hold", session, counts, actor=actor, now=now)
+    store_outcome("miss" if counts.absent else "hold", session, counts, actor=actor, now=now)
     before = session.mentor_said, session.company_said
     words = (outcome, before[1]) if by_mentor else (before[0], outcome)
     session.mentor_said, session.company_said = words
     first, second = session.mentor_confirmed_at or now, session.company_confirmed_at or now
     session.mentor_confirmed_at = first if words[0] is counts else None
     session.company_confirmed_at = second if words[1] is counts else None
-    record(MentorAction.MISSED if absent else MentorAction.HELD, session, actor=actor, now=now)
+    audit_session(
+        MentorAction.MISSED if absent else MentorAction.HELD, session, actor=actor, now=now
+    )
     if is_confirmed(session) or (words, session.minutes) == (before, minutes):
         return
     others = people_of_company(session, now=now) if by_mentor else mentor_to_notify(session.mentor)
@@ -93,7 +95,7 @@ def change_length(session: MentorSession, minutes: int) -> None:
     session.minutes = minutes
 
 
-def make(
+def store_outcome(
     move: str, session: MentorSession, counts: SessionWord, *, actor: Actor, now: datetime
 ) -> None:
     """Make the move for an outcome, and store who was absent."""
@@ -124,11 +126,11 @@ def resolve_dispute(
             require_version(session, version, theirs=theirs)
     elif seen and seen != reports_fingerprint(session):
         raise Mistake("seen", REPORTED_SINCE)
-    make("discount" if counts.absent else "count", session, counts, actor=actor, now=now)
+    store_outcome("discount" if counts.absent else "count", session, counts, actor=actor, now=now)
     session.reason, session.minutes = reason, minutes
     session.mentor_confirmed_at = session.mentor_confirmed_at or now
     session.company_confirmed_at = session.company_confirmed_at or now
-    record(MentorAction.SETTLED, session, actor=actor, now=now)
+    audit_session(MentorAction.SETTLED, session, actor=actor, now=now)
     mail.queue(*letters.dispute_result(session, people_of_session(session, now=now)))
 
 
@@ -142,17 +144,17 @@ def change_notes(session: MentorSession, notes: Notes, *, actor: Actor, now: dat
 
     Where it took another time than both said, the company is asked about that.
     """
-    require(policy.is_session_mentor(actor, session))
+    require_permission(policy.is_session_mentor(actor, session))
     lock(session)
-    write(session, notes)
+    store_notes(session, notes)
     if notes.minutes and notes.minutes != session.minutes:
         change_length(session, notes.minutes)
         people = people_of_company(session, now=now)
         mail.queue(*letters.confirmation_request(session, people, SessionWord.HELD))
-    record(MentorAction.NOTED, session, actor=actor, now=now)
+    audit_session(MentorAction.NOTED, session, actor=actor, now=now)
 
 
-def write(session: MentorSession, notes: Notes) -> None:
+def store_notes(session: MentorSession, notes: Notes) -> None:
     """Store the notes. Agreed points that became milestones no longer change."""
     session.notes, session.staff_notes = notes.notes, notes.staff_notes
     if session.planned_at is None:
@@ -188,7 +190,7 @@ def plan_agreed(
     session: MentorSession, due_on: date, *, seen: str | None = None, actor: Actor, now: datetime
 ) -> int:
     """Make milestones of all that was agreed, once; return how many."""
-    require(policy.arranges_session(actor, session))
+    require_permission(policy.arranges_session(actor, session))
     lock(session)
     points, participation = agreed_points(session.agreed), session.participation
     if reason := why_planned(session):
@@ -202,7 +204,9 @@ def plan_agreed(
         raise Mistake("seen", REWORDED)
     milestones.require_likely_day(participation, due_on, now=now)
     goals = [MilestoneWords(title=point, due_on=due_on) for point in points]
-    planned = [milestones.add(participation, words, actor=actor, now=now) for words in goals]
-    milestones.announce(planned, actor=actor, now=now)
+    planned = [
+        milestones.add_milestone(participation, words, actor=actor, now=now) for words in goals
+    ]
+    milestones.announce_milestones(planned, actor=actor, now=now)
     session.planned_at = now
     return len(points)

@@ -38,7 +38,7 @@ from portal.programmes.rules.mentor_sessions import (
     overlaps,
 )
 from portal.programmes.service.locks import require_in_cohort
-from portal.programmes.service.permissions import require
+from portal.programmes.service.permissions import require_permission
 from portal.programmes.workflow import MENTOR_SESSION
 
 TOO_SHORT = Sentence(N_("No session fits between these times. End later, or shorten the sessions."))
@@ -75,7 +75,7 @@ def open_hours(
     mentor: Mentor, hours: OfficeHours, *, place: str, actor: Actor, now: datetime
 ) -> tuple[Sequence[datetime], int]:
     """Open office hours for companies; return when they begin, and how many lie over others."""
-    require(policy.manages_hours(actor, mentor))
+    require_permission(policy.manages_hours(actor, mentor))
     if hours.number == 0:
         raise Mistake("last", TOO_SHORT)
     if hours.number > MOST_AT_ONCE:
@@ -122,7 +122,7 @@ def add_free(mentor: Mentor, when: Appointment, *, now: datetime) -> None:
     db.session.add(row)
 
 
-def book(
+def book_session(
     session: MentorSession, participation_id: UUID, *, topic: str, actor: Actor, now: datetime
 ) -> None:
     """Book a time for a company: it is theirs alone, and the mentor is told."""
@@ -145,7 +145,7 @@ def book(
         session.participation = participation
         MENTOR_SESSION.make("book", session, actor=actor, now=now)
         session.topic, session.booked_by_id, session.changed_at = topic, actor.id, now
-    record(MentorAction.BOOKED, session, actor=actor, now=now)
+    audit_session(MentorAction.BOOKED, session, actor=actor, now=now)
     mail.queue(*letters.booking_confirmation(session, people_of_session(session, now=now)))
 
 
@@ -160,9 +160,11 @@ def why_not_planned(mentoring: Mentoring, *, now: datetime) -> Sentence | None:
     return ENDED if last and last < local_day(now - LATE) else None
 
 
-def plan(mentoring: Mentoring, when: Appointment, *, actor: Actor, now: datetime) -> MentorSession:
+def plan_session(
+    mentoring: Mentoring, when: Appointment, *, actor: Actor, now: datetime
+) -> MentorSession:
     """Plan a time with a company that a mentor follows, or write down one that they had lately."""
-    require(policy.plans_hours(actor, mentoring))
+    require_permission(policy.plans_hours(actor, mentoring))
     lock_organisation(mentoring.participation.organisation_id)
     lock(mentoring.participation, shared=True)
     lock(mentoring.mentor)
@@ -181,7 +183,7 @@ def plan(mentoring: Mentoring, when: Appointment, *, actor: Actor, now: datetime
     require_free_both(session, mentoring.participation.organisation_id)
     db.session.add(session)
     remove_overlapping_hours(session, actor=actor, now=now)
-    record(MentorAction.BOOKED, session, actor=actor, now=now)
+    audit_session(MentorAction.BOOKED, session, actor=actor, now=now)
     if session.starts_at > now:
         mail.queue(*letters.booking_confirmation(session, people_of_session(session, now=now)))
     return session
@@ -217,7 +219,7 @@ def remove_overlapping_hours(session: MentorSession, *, actor: Actor, now: datet
     for each in taken:
         is_free = each.state is SessionState.FREE
         if is_free and overlaps(session.starts_at, session.minutes, taken=[each]):
-            remove(each, actor=actor, now=now)
+            remove_office_hour(each, actor=actor, now=now)
 
 
 def require_free_company(session: MentorSession, organisation_id: UUID) -> None:
@@ -233,7 +235,7 @@ def why_not_movable(session: MentorSession, *, now: datetime) -> Sentence | None
     return None if session.state is SessionState.BOOKED and now < session.starts_at else GONE_BY
 
 
-def move(
+def move_session(
     session: MentorSession,
     when: Appointment,
     *,
@@ -242,7 +244,7 @@ def move(
     now: datetime,
 ) -> bool:
     """Move a booked time; both sides are told, and calendars follow. Tell if anything changed."""
-    require(policy.hosts_session(actor, session))
+    require_permission(policy.hosts_session(actor, session))
     if when.starts_at <= now:
         raise Mistake("starts_at", PAST)
     require_not_away(session.mentor, when, actor=actor)
@@ -266,13 +268,13 @@ def move(
             session.has_own_place = True
         require_free_both(session, participation.organisation_id)
     remove_overlapping_hours(session, actor=actor, now=now)
-    record(MentorAction.MOVED, session, actor=actor, now=now)
+    audit_session(MentorAction.MOVED, session, actor=actor, now=now)
     write = letters.new_place_notice if changed == ["place"] else letters.new_time_notice
     mail.queue(*write(session, people_of_session(session, now=now)))
     return True
 
 
-def cancel(
+def cancel_session(
     session: MentorSession, *, reason: str, reopen: bool, actor: Actor, now: datetime
 ) -> None:
     """Cancel a booked time. The row stays; another company can book the time if it is `reopen`.
@@ -293,7 +295,7 @@ def cancel(
             starts_at=session.starts_at, minutes=session.minutes, place=session.place
         )
         add_free(session.mentor, when, now=now)
-    record(MentorAction.CANCELLED, session, actor=actor, now=now)
+    audit_session(MentorAction.CANCELLED, session, actor=actor, now=now)
     if session.starts_at > now:
         mail.queue(*letters.cancellation_notice(session, people_of_session(session, now=now)))
 
@@ -309,7 +311,7 @@ def cancelling_move(session: MentorSession) -> str:
     return "take_back" if session.state in (SessionState.HELD, SessionState.MISSED) else "cancel"
 
 
-def remove(session: MentorSession, *, actor: Actor, now: datetime) -> None:
+def remove_office_hour(session: MentorSession, *, actor: Actor, now: datetime) -> None:
     """Take back a time that nobody has booked."""
     lock(session)
     MENTOR_SESSION.make("remove", session, actor=actor, now=now)
@@ -323,16 +325,16 @@ def remove_free(mentor: Mentor, *, actor: Actor, now: datetime) -> None:
     """Take back every time of a mentor that nobody has booked, such as a wrong day of the week."""
     for session in queries.coming_sessions(mentor, now=now, most=None):
         if session.state is SessionState.FREE:
-            remove(session, actor=actor, now=now)
+            remove_office_hour(session, actor=actor, now=now)
 
 
 def close_hours(mentor: Mentor, *, actor: Actor, now: datetime) -> None:
     """Take back what a mentor has open, and cancel what companies booked."""
     for session in queries.coming_sessions(mentor, now=now, most=None):
         if session.state is SessionState.FREE:
-            remove(session, actor=actor, now=now)
+            remove_office_hour(session, actor=actor, now=now)
         else:
-            cancel(session, reason="", reopen=False, actor=actor, now=now)
+            cancel_session(session, reason="", reopen=False, actor=actor, now=now)
 
 
 def close_hours_while_away(mentor: Mentor, *, reason: str, actor: Actor, now: datetime) -> None:
@@ -341,9 +343,9 @@ def close_hours_while_away(mentor: Mentor, *, reason: str, actor: Actor, now: da
         if not mentor.is_away(local_day(session.starts_at)):
             continue
         if session.state is SessionState.FREE:
-            remove(session, actor=actor, now=now)
+            remove_office_hour(session, actor=actor, now=now)
         else:
-            cancel(session, reason=reason, reopen=False, actor=actor, now=now)
+            cancel_session(session, reason=reason, reopen=False, actor=actor, now=now)
 
 
 def cancel_together(mentoring: Mentoring, *, actor: Actor, now: datetime) -> int:
@@ -386,10 +388,12 @@ def booked_times_follow(organisation_id: UUID, *, now: datetime) -> Iterator[Non
 def give_back(session: MentorSession, *, actor: Actor, now: datetime) -> None:
     """Cancel a time that a company cannot use any more, and leave it to others if it was open."""
     reopen = session.can_reopen and session.mentor.ended_on is None
-    cancel(session, reason="", reopen=reopen, actor=actor, now=now)
+    cancel_session(session, reason="", reopen=reopen, actor=actor, now=now)
 
 
-def record(action: MentorAction, session: MentorSession, *, actor: Actor, now: datetime) -> None:
+def audit_session(
+    action: MentorAction, session: MentorSession, *, actor: Actor, now: datetime
+) -> None:
     """Audit an action on a session, also in the company's timeline."""
     participation = session.participation
     about = AuditContext(

@@ -16,15 +16,14 @@ from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import MentorAction
 from portal.programmes.mails import mentors as letters
-from portal.programmes.queries import mentorings as queries
-from portal.programmes.queries import mentors as mentor_queries
+from portal.programmes.queries import mentorings as queries, mentors as mentor_queries
 from portal.programmes.queries.cohorts import company_to_notify
 from portal.programmes.queries.mentor_people import people_of_mentoring
 from portal.programmes.queries.mentorings import minutes_spent
 from portal.programmes.rules import mentors as rules
 from portal.programmes.service import mentor_sessions
 from portal.programmes.service.locks import require_in_cohort
-from portal.programmes.service.permissions import require
+from portal.programmes.service.permissions import require_permission
 
 NOT_FOR_THEM = Sentence(
     N_("This person cannot mentor the company: they belong to it, have a conflict of interest,"
@@ -57,11 +56,11 @@ class Terms:
     beyond: bool = False
 
 
-def agree(
+def begin_mentoring(
     participation: Participation, mentor_id: UUID, terms: Terms, *, actor: Actor, now: datetime
 ) -> Mentoring:
     """Give a company its mentor, and tell both."""
-    require(policy.guides_company(actor, participation))
+    require_permission(policy.guides_company(actor, participation))
     require_in_cohort(participation)
     mentor = lock_mentor(mentor_id, participation, now=now)
     require_free_hours(mentor, terms, first=today(now=now), last=participation.cohort.ends_on)
@@ -70,7 +69,7 @@ def agree(
         began_on=today(now=now), created_at=now,
     )  # fmt: skip
     db.session.add(mentoring)
-    record(MentorAction.AGREED, mentoring, actor=actor, now=now)
+    audit_mentoring(MentorAction.AGREED, mentoring, actor=actor, now=now)
     mail.queue(*letters.introduction(mentoring, people_of_mentoring(mentoring, now=now)))
     notify_of_absence(mentoring, now=now)
     return mentoring
@@ -120,11 +119,11 @@ def why_not_editable(mentoring: Mentoring) -> Sentence | None:
     return OVER if mentoring.ended_on else None
 
 
-def change(
+def change_mentoring(
     mentoring: Mentoring, terms: Terms, *, version: int, actor: Actor, now: datetime
 ) -> None:
     """Change what is to be reached, or in how many hours."""
-    require(policy.runs_mentoring(actor, mentoring))
+    require_permission(policy.runs_mentoring(actor, mentoring))
     lock(mentoring.mentor)
     lock(mentoring)
     require_version(mentoring, version, theirs={"goal": mentoring.goal, "hours": mentoring.hours})
@@ -134,10 +133,10 @@ def change(
         require_room_for_more(mentoring, terms, now=now)
         mentoring.raised_on = today(now=now)
     mentoring.goal, mentoring.hours = terms.goal, terms.hours
-    record(MentorAction.CHANGED, mentoring, actor=actor, now=now)
+    audit_mentoring(MentorAction.CHANGED, mentoring, actor=actor, now=now)
 
 
-def end(mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
+def end_mentoring(mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
     """End a mentoring, cancel its booked sessions, and notify both sides."""
     lock(mentoring.mentor)
     lock(mentoring)
@@ -145,7 +144,7 @@ def end(mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
         raise Refused(OVER)
     mentoring.ended_on = today(now=now)
     cancelled = mentor_sessions.cancel_together(mentoring, actor=actor, now=now)
-    record(MentorAction.FINISHED, mentoring, actor=actor, now=now)
+    audit_mentoring(MentorAction.FINISHED, mentoring, actor=actor, now=now)
     both = people_of_mentoring(mentoring, now=now)
     others = queries.open_mentorings(Mentoring.participation_id == mentoring.participation_id)
     mail.queue(
@@ -153,11 +152,11 @@ def end(mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
     )
 
 
-def resume(mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
+def resume_mentoring(mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
     """Let a mentor follow a company again that is back in its cohort. Times are booked anew."""
     if mentoring.mentor in mentor_queries.mentors_for(mentoring.participation, now=now):
         mentoring.ended_on = None
-        record(MentorAction.RESUMED, mentoring, actor=actor, now=now)
+        audit_mentoring(MentorAction.RESUMED, mentoring, actor=actor, now=now)
         mail.queue(*letters.resumption_notice(mentoring, people_of_mentoring(mentoring, now=now)))
         notify_of_absence(mentoring, now=now)
 
@@ -165,18 +164,20 @@ def resume(mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
 def end_all_of_mentor(mentor: Mentor, *, actor: Actor, now: datetime) -> None:
     """Let a mentor follow no company any more."""
     for mentoring in queries.open_mentorings(Mentoring.mentor_id == mentor.id):
-        end(mentoring, actor=actor, now=now)
+        end_mentoring(mentoring, actor=actor, now=now)
 
 
 def end_all_of_company(participation: Participation, *, actor: Actor, now: datetime) -> None:
     """Let no mentor follow or meet a company any more, whose part in the cohort is over."""
     theirs = queries.open_mentorings(Mentoring.participation_id == participation.id)
     for mentoring in sorted(theirs, key=lambda each: each.mentor_id):  # the order of locks
-        end(mentoring, actor=actor, now=now)
+        end_mentoring(mentoring, actor=actor, now=now)
     mentor_sessions.cancel_all_of_company(participation, actor=actor, now=now)
 
 
-def record(action: MentorAction, mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
+def audit_mentoring(
+    action: MentorAction, mentoring: Mentoring, *, actor: Actor, now: datetime
+) -> None:
     """Audit an action on a mentoring, also in the company's timeline."""
     about = AuditContext(
         organisation_id=mentoring.participation.organisation_id, note=mentoring.mentor.person.name

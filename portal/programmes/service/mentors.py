@@ -36,7 +36,7 @@ from portal.programmes.queries.mentorings import open_mentorings
 from portal.programmes.service import mentor_sessions, mentorings
 from portal.programmes.service.applications import CONFIRM_FIRST
 from portal.programmes.service.mentor_sessions import require_present
-from portal.programmes.service.permissions import require
+from portal.programmes.service.permissions import require_permission
 
 INVITATION_OVER = Sentence(
     N_("This invitation is over. If you would like to be a mentor, ask us for a new one.")
@@ -64,11 +64,11 @@ class Absence:
     reason: str = ""
 
 
-def invite(
+def invite_mentor(
     invited: InvitedPerson, *, key: UUID | None = None, actor: Actor, now: datetime
 ) -> Mentor:
     """Ask somebody to be a mentor, by mail; who has not answered is asked again, once a key."""
-    require(policy.runs_programmes(actor))
+    require_permission(policy.runs_programmes(actor))
     person = find_or_make(invited, now=now)
     mentor = queries.mentor_of_person(person)
     if mentor is None:
@@ -81,7 +81,7 @@ def invite(
     mentor.ended_on = mentor.accepted_at = None
     db.session.flush()
     mail.queue(letters.invitation(mentor, invitation_link(mentor, now=now)))
-    record(MentorAction.INVITED, mentor, actor=actor, now=now)
+    audit_mentor(MentorAction.INVITED, mentor, actor=actor, now=now)
     return mentor
 
 
@@ -98,39 +98,41 @@ def why_not_invited(mentor: Mentor) -> Sentence | None:
     return None if mentor.person.verified_at else CONFIRM_FIRST
 
 
-def accept(mentor: Mentor, profile: MentorProfile, *, actor: Actor, now: datetime) -> None:
+def accept_invitation(
+    mentor: Mentor, profile: MentorProfile, *, actor: Actor, now: datetime
+) -> None:
     """Accept the invitation to be a mentor, and store the profile."""
-    require(policy.is_mentor(actor, mentor))
+    require_permission(policy.is_mentor(actor, mentor))
     lock(mentor)
     if reason := why_not_invited(mentor):
         raise Refused(reason)
-    write(mentor, profile)
+    store_profile(mentor, profile)
     mentor.accepted_at = mentor.accepted_at or now
-    record(MentorAction.ACCEPTED, mentor, actor=actor, now=now)
+    audit_mentor(MentorAction.ACCEPTED, mentor, actor=actor, now=now)
 
 
-def decline(mentor: Mentor, *, actor: Actor, now: datetime) -> None:
+def decline_invitation(mentor: Mentor, *, actor: Actor, now: datetime) -> None:
     """Say no to an invitation."""
-    require(policy.is_mentor(actor, mentor))
+    require_permission(policy.is_mentor(actor, mentor))
     if not actor.verified:
         raise Refused(CONFIRM_FIRST)
     lock(mentor)
     if mentor.accepted_at is not None:
         raise Refused(ALREADY)
     mentor.ended_on = mentor.ended_on or today(now=now)
-    record(MentorAction.DECLINED, mentor, actor=actor, now=now)
+    audit_mentor(MentorAction.DECLINED, mentor, actor=actor, now=now)
 
 
-def edit(
+def edit_profile(
     mentor: Mentor, profile: MentorProfile, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
     """Change what a mentor offers."""
-    require(policy.manages_hours(actor, mentor))
+    require_permission(policy.manages_hours(actor, mentor))
     require_present(mentor)
     require_version(mentor, version, theirs=profile_values(mentor))
-    write(mentor, profile)
+    store_profile(mentor, profile)
     bump_version(mentor)
-    record(MentorAction.EDITED, mentor, actor=actor, now=now)
+    audit_mentor(MentorAction.EDITED, mentor, actor=actor, now=now)
 
 
 def profile_values(mentor: Mentor) -> dict[str, object]:
@@ -143,7 +145,7 @@ def profile_values(mentor: Mentor) -> dict[str, object]:
     }
 
 
-def write(mentor: Mentor, profile: MentorProfile) -> None:
+def store_profile(mentor: Mentor, profile: MentorProfile) -> None:
     """Store a mentor's profile; unchanged skills keep their rows."""
     mentor.hours_a_month, mentor.about = profile.hours_a_month, profile.about
     tags = select(Tag).where(Tag.id.in_(profile.trades))
@@ -160,7 +162,7 @@ def go_away(
 
     Without days the mentor is back. Hours are opened anew. Returns whether the days changed.
     """
-    require(policy.manages_hours(actor, mentor))
+    require_permission(policy.manages_hours(actor, mentor))
     require_present(mentor)
     if absence.last and absence.last < today(now=now):
         raise Mistake("away_until", PAST)
@@ -171,7 +173,7 @@ def go_away(
         require_version(mentor, version, theirs=theirs)
     was_over = mentor.away_until is None or mentor.away_until < today(now=now)
     mentor.away_from, mentor.away_until = absence.first, absence.last
-    record(MentorAction.AWAY, mentor, actor=actor, now=now)
+    audit_mentor(MentorAction.AWAY, mentor, actor=actor, now=now)
     if absence.first:
         mentor_sessions.close_hours_while_away(mentor, reason=absence.reason, actor=actor, now=now)
     elif was_over:
@@ -183,28 +185,28 @@ def go_away(
     return True
 
 
-def end(mentor: Mentor, *, actor: Actor, now: datetime) -> None:
+def end_mentor_role(mentor: Mentor, *, actor: Actor, now: datetime) -> None:
     """End a mentor's role, cancel booked sessions, and notify the companies."""
-    require(policy.runs_mentor(actor, mentor))
-    stop(mentor, actor=actor, now=now)
+    require_permission(policy.runs_mentor(actor, mentor))
+    stop_mentor_work(mentor, actor=actor, now=now)
 
 
 def end_with_account(person: Person, *, now: datetime) -> None:
     """End the mentor role of a person whose account is closed."""
     mentor = queries.mentor_of_person(person)
     if mentor is not None and mentor.ended_on is None:
-        stop(mentor, actor=PORTAL, now=now)
+        stop_mentor_work(mentor, actor=PORTAL, now=now)
 
 
-def stop(mentor: Mentor, *, actor: Actor, now: datetime) -> None:
+def stop_mentor_work(mentor: Mentor, *, actor: Actor, now: datetime) -> None:
     """End all that a mentor does, and tell their companies."""
     require_present(mentor)
     mentor.ended_on = today(now=now)
     mentorings.end_all_of_mentor(mentor, actor=actor, now=now)
     mentor_sessions.close_hours(mentor, actor=actor, now=now)
-    record(MentorAction.ENDED, mentor, actor=actor, now=now)
+    audit_mentor(MentorAction.ENDED, mentor, actor=actor, now=now)
 
 
-def record(action: MentorAction, mentor: Mentor, *, actor: Actor, now: datetime) -> None:
+def audit_mentor(action: MentorAction, mentor: Mentor, *, actor: Actor, now: datetime) -> None:
     """Record an internal audit event about a mentor."""
     audit.record(action, mentor, actor=actor, now=now, about=AuditContext(internal=True))

@@ -15,7 +15,7 @@ from portal.programmes.queries import messages as queries
 from portal.programmes.rules import messages as rules
 
 
-def write(
+def send_message(
     application: Application,
     text: str,
     *,

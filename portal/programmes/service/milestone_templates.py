@@ -123,7 +123,7 @@ def plan_from_templates(
     for company in companies:
         planned = []
         for template in (each for each in words if company.id not in have_it[each]):
-            milestone = milestones.plan(company, words[template], actor=actor, now=now)
+            milestone = milestones.plan_milestone(company, words[template], actor=actor, now=now)
             milestone.template_id = template.id
             planned.append(milestone)
         if planned:

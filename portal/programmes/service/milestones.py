@@ -65,7 +65,7 @@ class MilestoneWords:
     owner_id: UUID | None = None
 
 
-def plan(
+def plan_milestone(
     participation: Participation, words: MilestoneWords, *, actor: Actor, now: datetime
 ) -> Milestone:
     """Plan a milestone of a company; one that is planned just so already is not planned twice.
@@ -76,7 +76,7 @@ def plan(
         raise NotAllowed
     lock(participation)
     same = queries.open_milestone(participation, **asdict(words))
-    return same or add(participation, words, actor=actor, now=now)
+    return same or add_milestone(participation, words, actor=actor, now=now)
 
 
 def plan_and_announce(
@@ -86,9 +86,9 @@ def plan_and_announce(
     lock(participation)
     require_likely_day(participation, words.due_on, now=now)
     is_new = queries.open_milestone(participation, **asdict(words)) is None
-    milestone = plan(participation, words, actor=actor, now=now)
+    milestone = plan_milestone(participation, words, actor=actor, now=now)
     if is_new:
-        announce([milestone], actor=actor, now=now)
+        announce_milestones([milestone], actor=actor, now=now)
 
 
 def require_likely_day(participation: Participation, due_on: date, *, now: datetime) -> None:
@@ -98,7 +98,7 @@ def require_likely_day(participation: Participation, due_on: date, *, now: datet
         raise Mistake("due_on", Sentence(TOO_FAR, {"day": ends_on}))
 
 
-def announce(planned: Sequence[Milestone], *, actor: Actor, now: datetime) -> None:
+def announce_milestones(planned: Sequence[Milestone], *, actor: Actor, now: datetime) -> None:
     """Tell a company of new milestones with one owner; only that one if it planned them itself."""
     db.session.flush()
     if not actor.belongs_to(planned[0].participation.organisation_id):
@@ -114,7 +114,7 @@ def notify_owner(milestone: Milestone, *, actor: Actor) -> None:
         mail.queue_to_notified(letters.owner_notice(milestone, milestone.owner))
 
 
-def add(
+def add_milestone(
     participation: Participation, words: MilestoneWords, *, actor: Actor, now: datetime
 ) -> Milestone:
     """Add a milestone to those of a company, for whoever may do so."""
@@ -132,7 +132,7 @@ def add(
     return milestone
 
 
-def edit(
+def edit_milestone(
     milestone: Milestone, words: MilestoneWords, *, version: int, actor: Actor, now: datetime
 ) -> None:
     """Reword a milestone or move its day, while it is not handed in."""
@@ -193,7 +193,7 @@ def require_own_person(
         raise Mistake("owner_id", NOT_OURS)
 
 
-def start(milestone: Milestone, *, actor: Actor, now: datetime) -> None:
+def start_milestone(milestone: Milestone, *, actor: Actor, now: datetime) -> None:
     """Begin to work on a milestone."""
     step = make_move("start", milestone, actor=actor, now=now)
     record_move("start", milestone, step, actor=actor, now=now)
@@ -226,7 +226,7 @@ def evidence_fingerprint(milestone: Milestone) -> str:
     return short_hash(fingerprint(milestone), milestone.evidence)
 
 
-def judge(
+def judge_milestone(
     milestone: Milestone,
     *,
     achieved: bool,
@@ -275,7 +275,7 @@ def forget_note(milestone: Milestone) -> None:
     milestone.save_reason(None)
 
 
-def reopen(milestone: Milestone, *, actor: Actor, now: datetime) -> None:
+def reopen_milestone(milestone: Milestone, *, actor: Actor, now: datetime) -> None:
     """Let a company go on with a milestone that it missed, or that was dropped by mistake."""
     lock(milestone.participation)
     step = make_move("reopen", milestone, actor=actor, now=now)
@@ -305,7 +305,7 @@ def progress_fingerprint(milestone: Milestone) -> str:
     return short_hash(evidence_fingerprint(milestone), milestone.state is MilestoneState.SUBMITTED)
 
 
-def drop(
+def drop_milestone(
     milestone: Milestone,
     *,
     reason: str,
@@ -379,14 +379,14 @@ def give_time_after_pause(participation: Participation, *, actor: Actor, now: da
             )
 
 
-def miss(milestone: Milestone, *, actor: Actor, now: datetime) -> None:
+def miss_milestone(milestone: Milestone, *, actor: Actor, now: datetime) -> None:
     """Count a milestone as missed that nobody handed in. The portal does this by itself."""
     step = make_move("miss", milestone, actor=actor, now=now)
     record_move("miss", milestone, step, actor=actor, now=now)
     mail.queue(*letters.missed_milestone_notice(milestone, people_to_notify(milestone, now=now)))
 
 
-def remind(milestone: Milestone, *, actor: Actor, now: datetime) -> bool:
+def remind_of_milestone(milestone: Milestone, *, actor: Actor, now: datetime) -> bool:
     """Remind of a milestone whose day is near, once. One planned that late needs no reminder."""
     lock(milestone)
     if milestone.state not in cohort_rules.EDITABLE or was_reminded(milestone.id, queries.NEAR):
@@ -452,3 +452,14 @@ def people_to_notify(milestone: Milestone, *, now: datetime) -> Sequence[Person]
     if owner is not None and owner.id in ours and owner not in people:
         people.append(owner)
     return people
+
+
+#: The names of earlier versions, which other programs may use.
+plan = plan_milestone
+edit = edit_milestone
+start = start_milestone
+judge = judge_milestone
+reopen = reopen_milestone
+drop = drop_milestone
+miss = miss_milestone
+remind = remind_of_milestone

@@ -4,7 +4,7 @@ from datetime import datetime
 
 from sqlalchemy import delete, select, update
 
-from portal.aid.service.ledger import release as release_aid
+from portal.aid.service.ledger import release_room as release_aid
 from portal.core.errors import Refused
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.core.workflow import Step
@@ -28,8 +28,7 @@ from portal.platform.reminders import was_reminded
 from portal.programmes import places
 from portal.programmes.audit_actions import ApplicationAction, CohortAction
 from portal.programmes.mails import decisions as letters
-from portal.programmes.queries import cohorts as cohort_queries
-from portal.programmes.queries import offers as queries
+from portal.programmes.queries import cohorts as cohort_queries, offers as queries
 from portal.programmes.queries.applications import applicants_to_notify
 from portal.programmes.queries.decisions import ApprovedDecisions
 from portal.programmes.queries.programmes import responsible_staff
@@ -67,7 +66,7 @@ def make_offer(
     require_no_place(application)
     if why_no_second_offer(application):
         raise Refused(Sentence(NO_SECOND_OFFER_MADE, {"applicant": application.applicant_name}))
-    places.take(call.cohort_id)
+    places.take_place(call.cohort_id)
     offer = Offer(
         application=application,
         decision_id=decision and decision.id,
@@ -125,7 +124,7 @@ def assign_waiting_rank(application: Application, position: int | None) -> int:
     return rank
 
 
-def sign(offer: Offer, *, name: str, actor: Actor, now: datetime) -> Participation | None:
+def try_signing(offer: Offer, *, name: str, actor: Actor, now: datetime) -> Participation | None:
     """Accept an offer; where its aid does not fit today, leave it open and hand it to staff."""
     lock(offer.application)
     lock(offer)
@@ -136,9 +135,9 @@ def sign(offer: Offer, *, name: str, actor: Actor, now: datetime) -> Participati
     stands = offer.state is OfferState.OPEN and not rules.not_acceptable(offer, now=now)
     if stands and (reason := support.why_unfit(offer.agreement, company, about=offer, now=now)):
         give_more_time(offer, now=now)
-        support.postpone(offer, reason, actor=actor, now=now)
+        support.postpone_signing(offer, reason, actor=actor, now=now)
         return None
-    return accept(offer, name=name, actor=actor, now=now)
+    return accept_offer(offer, name=name, actor=actor, now=now)
 
 
 def give_more_time(offer: Offer, *, now: datetime) -> None:
@@ -150,7 +149,7 @@ def give_more_time(offer: Offer, *, now: datetime) -> None:
     db.session.execute(delete(Reminder).where(Reminder.subject_id == offer.id, of_its_end))
 
 
-def accept(offer: Offer, *, name: str, actor: Actor, now: datetime) -> Participation:
+def accept_offer(offer: Offer, *, name: str, actor: Actor, now: datetime) -> Participation:
     """Take the offered place and sign its agreement; the company joins the cohort."""
     application = offer.application
     lock(application)
@@ -167,7 +166,7 @@ def accept(offer: Offer, *, name: str, actor: Actor, now: datetime) -> Participa
     participation = add_to_cohort(offer, actor=actor, now=now)
     end_other_waits(waiting, actor=actor, now=now)
     release_aid(offer)
-    support.grant(participation, offer.agreement, actor=actor, now=now)
+    support.grant_package(participation, offer.agreement, actor=actor, now=now)
     about = AuditContext(organisation_id=company_id, step=step, note=name)
     audit.record(ApplicationAction.ACCEPTED, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
@@ -197,7 +196,7 @@ def add_to_cohort(offer: Offer, *, actor: Actor, now: datetime) -> Participation
     return participation
 
 
-def decline(offer: Offer, *, note: str = "", actor: Actor, now: datetime) -> None:
+def decline_offer(offer: Offer, *, note: str = "", actor: Actor, now: datetime) -> None:
     """Turn the offered place down; it is free for somebody else at once."""
     lock(offer.application)
     lock(offer)
@@ -208,7 +207,7 @@ def decline(offer: Offer, *, note: str = "", actor: Actor, now: datetime) -> Non
     mail.queue(*letters.decline_notice(offer, team))
 
 
-def lapse(offer: Offer, *, actor: Actor, now: datetime) -> None:
+def lapse_offer(offer: Offer, *, actor: Actor, now: datetime) -> None:
     """End an offer that nobody answered in time. The portal does this by itself."""
     application = offer.application
     lock(application)
@@ -272,7 +271,9 @@ def record_for_applicant(
     audit.record(action, application, actor=actor, now=now, about=about)
 
 
-def promote(application: Application, *, reason: str = "", actor: Actor, now: datetime) -> Offer:
+def promote_applicant(
+    application: Application, *, reason: str = "", actor: Actor, now: datetime
+) -> Offer:
     """Offer a free place to the next on the waiting list, or to another with a reason."""
     lock(application)
     cohort = cohort_queries.lock_cohort(application.call.cohort_id)
@@ -296,7 +297,7 @@ def promote(application: Application, *, reason: str = "", actor: Actor, now: da
     return offer
 
 
-def release(
+def release_applicant(
     application: Application,
     *,
     message: str,
@@ -317,7 +318,7 @@ def release(
     mail.queue(*letters.release_notice(application, people))
 
 
-def remind(offer: Offer, *, actor: Actor, now: datetime) -> bool:
+def remind_of_offer(offer: Offer, *, actor: Actor, now: datetime) -> bool:
     """Remind of an offer whose end comes near, once for each of the times that we remind at."""
     lock(offer)
     name = rules.offer_reminder_of(offer, now=now)
@@ -328,3 +329,11 @@ def remind(offer: Offer, *, actor: Actor, now: datetime) -> bool:
     audit.record(ApplicationAction.OFFER_REMINDED, application, actor=actor, now=now)
     mail.queue(*letters.reminder(offer, applicants_to_notify(application, now=now)))
     return True
+
+
+#: The names of earlier versions, which other programs may use.
+accept = accept_offer
+decline = decline_offer
+lapse = lapse_offer
+release = release_applicant
+remind = remind_of_offer

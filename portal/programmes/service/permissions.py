@@ -3,7 +3,7 @@
 from portal.core.errors import NotAllowed
 
 
-def require(may: bool) -> None:
+def require_permission(may: bool) -> None:
     """Require a permission where no workflow asks for it."""
     if not may:
         raise NotAllowed

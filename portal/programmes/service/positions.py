@@ -14,7 +14,7 @@ class Positioned(Protocol):
 P = TypeVar("P", bound=Positioned)
 
 
-def shift(rows: list[P], row: P, *, up: bool) -> bool:
+def shift_row(rows: list[P], row: P, *, up: bool) -> bool:
     """Move a row one place; number all afresh, so that old gaps and ties are gone.
 
     Returns False when it stood at the edge already. Raises Missing when somebody removed it.
@@ -26,11 +26,11 @@ def shift(rows: list[P], row: P, *, up: bool) -> bool:
     if not 0 <= goal < len(rows):
         return False
     rows.insert(goal, rows.pop(place))
-    number(rows)
+    number_rows(rows)
     return True
 
 
-def number(rows: list[P]) -> None:
+def number_rows(rows: list[P]) -> None:
     """Number rows as they stand, from 1."""
     for position, row in enumerate(rows, start=1):
         if row.position != position:

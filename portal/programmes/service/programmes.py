@@ -9,7 +9,7 @@ from uuid_utils.compat import uuid7
 
 from portal.aid.queries.ledger import all_schemes
 from portal.core.errors import Clash, Mistake, Refused
-from portal.core.slugs import distinct, slug
+from portal.core.slugs import distinct_name, slug
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import (
@@ -28,8 +28,7 @@ from portal.platform.versions import bump_version, require_version
 from portal.programmes import places
 from portal.programmes.audit_actions import ProgrammeAction
 from portal.programmes.mails import cohorts as letters
-from portal.programmes.queries import cohorts as cohort_queries
-from portal.programmes.queries import programmes as queries
+from portal.programmes.queries import cohorts as cohort_queries, programmes as queries
 from portal.programmes.queries.cohort_sessions import last_session_start
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.rules.support import SupportLine, support_lines
@@ -88,7 +87,7 @@ def make_programme(
         return existing
     base = slug(words.name_en or words.name_nb) or "programme"
     taken = RESERVED | queries.taken_slugs(Programme.slug, base)
-    programme = Programme(id=key or uuid7(), slug=distinct(base, taken), **asdict(words))
+    programme = Programme(id=key or uuid7(), slug=distinct_name(base, taken), **asdict(words))
     db.session.add(programme)
     audit.record(ProgrammeAction.PROGRAMME_MADE, programme, actor=actor, now=now)
     return programme
@@ -99,7 +98,7 @@ def edit_programme(
 ) -> None:
     """Update a programme."""
     require_version(programme, version, theirs=field_values(programme, words))
-    assign(programme, words)
+    copy_fields(programme, words)
     audit.record(ProgrammeAction.PROGRAMME_EDITED, programme, actor=actor, now=now)
 
 
@@ -154,11 +153,11 @@ def edit_cohort(
     if terms.ends_on < cohort.ends_on:
         require_no_session_after(cohort, terms.ends_on)
     if terms.capacity != cohort.capacity:
-        resize(cohort, terms.capacity)
+        resize_cohort(cohort, terms.capacity)
         bump_version(cohort)
     has_new_manager = terms.manager_id != cohort.manager_id
     first_before, last_before = cohort.starts_on, cohort.ends_on
-    assign(cohort, terms)
+    copy_fields(cohort, terms)
     cohort_days.move_company_days(cohort, first_before, last_before, now=now)
     cohort_days.move_figure_requests(cohort, first_before, last_before, actor=actor, now=now)
     cohort_days.move_start(cohort, first_before, now=now)
@@ -283,10 +282,10 @@ def require_no_session_after(cohort: Cohort, last_day: date) -> None:
         raise Mistake("ends_on", Sentence(SESSION_AFTER, {"day": day}))
 
 
-def resize(cohort: Cohort, capacity: int) -> None:
+def resize_cohort(cohort: Cohort, capacity: int) -> None:
     """Change how many places there are, and explain at the field why that cannot be."""
     try:
-        places.resize(cohort.id, capacity)
+        places.resize_places(cohort.id, capacity)
     except Refused as refusal:
         raise Mistake("capacity", refusal.reason) from refusal
 
@@ -296,7 +295,7 @@ def field_values(row: Programme | Cohort, words: ProgrammeWords | CohortTerms) -
     return {name: getattr(row, name) for name in asdict(words)}
 
 
-def assign(row: Programme | Cohort, words: ProgrammeWords | CohortTerms) -> None:
+def copy_fields(row: Programme | Cohort, words: ProgrammeWords | CohortTerms) -> None:
     """Copy the fields of a dataclass to a row."""
     for name, value in asdict(words).items():
         setattr(row, name, value)

@@ -118,7 +118,7 @@ def edit_section(
 def move_section(section: Section, *, up: bool, actor: Actor, now: datetime) -> None:
     """Put a page one place earlier or later."""
     require_draft(section.form)
-    positions.shift(list(queries.sections_of(section.form)), section, up=up)
+    positions.shift_row(list(queries.sections_of(section.form)), section, up=up)
     record_change(section.form, ProgrammeAction.QUESTIONS_ORDERED, actor=actor, now=now)
 
 
@@ -159,7 +159,7 @@ def add_question(
         key=rules.key_for(words.name, queries.used_keys(form.call)),
         kind=kind,
     )
-    reword(question, words)
+    reword_question(question, words)
     db.session.add(question)
     record_change(
         form,
@@ -178,7 +178,7 @@ def edit_question(
     require_version(question, version, theirs=field_values(question))
     require_draft(question.section.form)
     published_question = queries.as_published(question)
-    reword(question, words)
+    reword_question(question, words)
     if published_question and currency_of(published_question) not in ("", currency_of(question)):
         is_amount = question.kind is QuestionKind.AMOUNT
         raise Mistake("currency" if is_amount else "unit", CURRENCY_STAYS)
@@ -190,7 +190,7 @@ def move_question(question: Question, *, up: bool, actor: Actor, now: datetime) 
     """Put a question one place earlier or later, at the edge of a page onto the next one."""
     form = question.section.form
     require_draft(form)
-    if not positions.shift(list(question.section.questions), question, up=up):
+    if not positions.shift_row(list(question.section.questions), question, up=up):
         change_page(question, up=up)
     record_change(form, ProgrammeAction.QUESTIONS_ORDERED, actor=actor, now=now)
 
@@ -284,7 +284,7 @@ def audit_context(form: FormVersion, part: Bilingual | None = None) -> AuditCont
     return AuditContext(details={"number": form.number, **part_names}, internal=True)
 
 
-def reword(question: Question, words: QuestionWords) -> None:
+def reword_question(question: Question, words: QuestionWords) -> None:
     """Update a question, leaving out settings that do not apply to its kind."""
     question.label_en, question.label_nb = words.label_en, words.label_nb
     question.help_en, question.help_nb = words.help_en, words.help_nb
@@ -343,4 +343,4 @@ def change_page(question: Question, *, up: bool) -> None:
         return
     there = pages[goal]
     there.questions.insert(len(there.questions) if up else 0, question)
-    positions.number(there.questions)
+    positions.number_rows(there.questions)

@@ -26,8 +26,7 @@ from portal.platform.double_submits import is_repeat
 from portal.platform.locks import lock
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
-from portal.programmes.mails import corrections as letters
-from portal.programmes.mails import reviews as review_letters
+from portal.programmes.mails import corrections as letters, reviews as review_letters
 from portal.programmes.queries.applications import applicants_to_notify, still_assesses
 from portal.programmes.queries.decisions import lock_pending_decision
 from portal.programmes.queries.reviews import changeable_reviews
@@ -39,7 +38,7 @@ from portal.programmes.service.deadlines import forget_reminder
 PASSED = Sentence(N_("This time has passed. Choose a later one."))
 
 
-def reopen(
+def reopen_sections(
     application: Application,
     sections: Collection[str],
     *,
@@ -76,7 +75,7 @@ def reopen(
     return reopening
 
 
-def close(application: Application, *, actor: Actor, now: datetime) -> None:
+def close_sections(application: Application, *, actor: Actor, now: datetime) -> None:
     """Close sections before their time: what was sent last counts."""
     if not policy.assesses_application(actor, application):
         raise NotAllowed
@@ -91,7 +90,7 @@ def close(application: Application, *, actor: Actor, now: datetime) -> None:
         mail.queue(*letters.closed_early(application, applicants_to_notify(application, now=now)))
 
 
-def report(
+def announce_correction(
     application: Application, reopening: Reopening, revision: ApplicationRevision, *, now: datetime
 ) -> None:
     """Notify the requester and reviewers of a correction, and point open reviews at it."""

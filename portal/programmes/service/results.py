@@ -15,7 +15,7 @@ from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.queries import stages as queries
 from portal.programmes.queries.reviews import conflict_between
 from portal.programmes.rules import scores
-from portal.programmes.service.permissions import require
+from portal.programmes.service.permissions import require_permission
 
 NO_STAGE = Sentence(N_("This application is in no stage."))
 UNEXPLAINED = Sentence(N_("Write why, so that the decision can be explained."))
@@ -68,7 +68,7 @@ def agree_on_score(
     now: datetime,
 ) -> None:
     """Let the score count that a panel agreed on; without one, the mean of the reviews does."""
-    require(policy.assesses_application(actor, application))
+    require_permission(policy.assesses_application(actor, application))
     stage_id = application.stage_id
     result = queries.result(application.id, stage_id) if stage_id else None
     if stage_id is None or result is None:

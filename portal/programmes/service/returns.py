@@ -49,7 +49,7 @@ def why_no_place(participation: Participation) -> Sentence | None:
     return no_free_place(participation.cohort) if participation.state in LEFT else None
 
 
-def readmit(
+def readmit_company(
     participation: Participation,
     *,
     reason: str,
@@ -112,4 +112,4 @@ def bring_back_parts(
             reinstate_milestone(milestone, event, reason=reason, actor=actor, now=now)
     for mentoring in queries.mentorings_ended_with(participation.cohort, departure):
         if mentoring.participation_id == participation.id:
-            mentorings.resume(mentoring, actor=actor, now=now)
+            mentorings.resume_mentoring(mentoring, actor=actor, now=now)

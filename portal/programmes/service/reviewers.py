@@ -57,7 +57,9 @@ class Commitment:
     ties: Sequence[str] = ()
 
 
-def invite(stage: CallStage, invited: InvitedPerson, *, actor: Actor, now: datetime) -> Reviewer:
+def invite_reviewer(
+    stage: CallStage, invited: InvitedPerson, *, actor: Actor, now: datetime
+) -> Reviewer:
     """Ask somebody to read in a stage, by mail."""
     if reason := stage_rules.not_planned(stage.call):
         raise Refused(reason)
@@ -75,7 +77,7 @@ def invite(stage: CallStage, invited: InvitedPerson, *, actor: Actor, now: datet
     if reviewer.id in set(db.session.scalars(select_competitors(stage))):
         raise Mistake("email", COMPETES)
     mail.queue(letters.invitation(reviewer, link_for(reviewer, now=now)))
-    record(ReviewAction.INVITED, reviewer, actor=actor, now=now)
+    audit_reviewer(ReviewAction.INVITED, reviewer, actor=actor, now=now)
     return reviewer
 
 
@@ -90,7 +92,7 @@ def invite_together(
     before, refused = [], defaultdict(list)
     for each in invited:
         try:
-            invite(stage, each, actor=actor, now=now)
+            invite_reviewer(stage, each, actor=actor, now=now)
         except Mistake as mistake:
             if mistake.reason is ALREADY:
                 before.append(each.email)
@@ -125,7 +127,9 @@ def why_no_answer(reviewer: Reviewer, *, actor: Actor) -> Sentence | None:
     return None if REVIEWER.offers("accept", reviewer, actor=actor) else NOT_NEEDED
 
 
-def accept(reviewer: Reviewer, commitment: Commitment, *, actor: Actor, now: datetime) -> None:
+def accept_invitation(
+    reviewer: Reviewer, commitment: Commitment, *, actor: Actor, now: datetime
+) -> None:
     """Accept an invitation to review, with capacity, trades, ties and confidentiality."""
     if not policy.is_invited_reviewer(actor, reviewer):
         raise NotAllowed
@@ -138,7 +142,7 @@ def accept(reviewer: Reviewer, commitment: Commitment, *, actor: Actor, now: dat
     reviewer.trades = list(db.session.scalars(tags))
     conflicts.reopen_cleared(name_ties(commitment.ties, actor=actor), actor=actor, now=now)
     conflicts.save_new_ties(actor.id, now=now)
-    record(ReviewAction.ACCEPTED, reviewer, actor=actor, now=now)
+    audit_reviewer(ReviewAction.ACCEPTED, reviewer, actor=actor, now=now)
 
 
 def name_ties(names: Sequence[str], *, actor: Actor) -> set[UUID]:
@@ -156,7 +160,7 @@ def name_ties(names: Sequence[str], *, actor: Actor) -> set[UUID]:
     return named - {tie.organisation_id for tie in earlier}
 
 
-def decline(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
+def decline_invitation(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
     """Say no, also after having said yes: what was not read goes to others."""
     if not actor.verified:
         raise Refused(CONFIRM_FIRST)
@@ -165,17 +169,17 @@ def decline(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
     reviewer.answered_at = now
     leave_unread(reviewer, actor=actor, now=now)
     mail.queue(*letters.decline_notice(reviewer, responsible_staff(reviewer.stage.call, now=now)))
-    record(ReviewAction.DECLINED, reviewer, actor=actor, now=now)
+    audit_reviewer(ReviewAction.DECLINED, reviewer, actor=actor, now=now)
 
 
-def release(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
+def release_reviewer(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
     """Ask somebody to read no more. What they handed in counts."""
     lock_to_leave(reviewer)
     REVIEWER.make("release", reviewer, actor=actor, now=now)
     if queries.count_owed(reviewer) and reviewer.person_id != actor.id:
         mail.queue_to_notified(letters.release_notice(reviewer))
     leave_unread(reviewer, actor=actor, now=now)
-    record(ReviewAction.RELEASED, reviewer, actor=actor, now=now)
+    audit_reviewer(ReviewAction.RELEASED, reviewer, actor=actor, now=now)
 
 
 def remind_all(stage: CallStage, *, actor: Actor, now: datetime) -> int:
@@ -210,10 +214,12 @@ def lock_to_leave(reviewer: Reviewer) -> None:
 def leave_unread(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
     """Void the reviews that a reviewer has not submitted."""
     for review in queries.unread_by(reviewer):
-        reviews.leave(review, actor=actor, now=now)
+        reviews.void_unread_review(review, actor=actor, now=now)
 
 
-def record(action: ReviewAction, reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
+def audit_reviewer(
+    action: ReviewAction, reviewer: Reviewer, *, actor: Actor, now: datetime
+) -> None:
     """Record in the call's timeline what became of a reviewer."""
     about = AuditContext(internal=True)
     audit.record(action, reviewer.stage.call, actor=actor, now=now, about=about)

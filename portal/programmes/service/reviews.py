@@ -31,7 +31,7 @@ from portal.programmes.queries.decisions import lock_drafted_decision
 from portal.programmes.rules import reviews as rules
 from portal.programmes.rules.assignment import LEFT
 from portal.programmes.rules.scores import review_score
-from portal.programmes.service.permissions import require
+from portal.programmes.service.permissions import require_permission
 from portal.programmes.service.results import update_result
 from portal.programmes.workflow import REVIEW
 
@@ -58,9 +58,11 @@ class Opinion:
     feedback: str = ""
 
 
-def assign(application: Application, reviewer: Reviewer, *, actor: Actor, now: datetime) -> Review:
+def assign_review(
+    application: Application, reviewer: Reviewer, *, actor: Actor, now: datetime
+) -> Review:
     """Give an application to a reviewer of the stage that it has reached."""
-    require(policy.assesses_application(actor, application))
+    require_permission(policy.assesses_application(actor, application))
     if reviewer.state is not ReviewerState.READY or reviewer.stage_id != application.stage_id:
         raise Refused(NOT_READY)
     revision = application.revision
@@ -77,9 +79,9 @@ def assign(application: Application, reviewer: Reviewer, *, actor: Actor, now: d
         )
         db.session.add(review)
     elif review.state is ReviewState.VOID:
-        revive(review, way_back(review), actor=actor, now=now)
+        revive_review(review, way_back(review), actor=actor, now=now)
     review.assigned_by_id = actor.id
-    record(ReviewAction.ASSIGNED, review, actor=actor, now=now)
+    audit_review(ReviewAction.ASSIGNED, review, actor=actor, now=now)
     return review
 
 
@@ -93,7 +95,7 @@ def fill_in(
     now: datetime,
 ) -> None:
     """Save a review, and submit it if it is finished."""
-    require(policy.writes_review(actor, review))
+    require_permission(policy.writes_review(actor, review))
     lock_criteria(review.stage)
     lock(review)
     require_version(review, version, theirs=saved_answers(review))
@@ -107,9 +109,9 @@ def fill_in(
     bump_version(review)
     review.note, review.feedback = opinion.note, opinion.feedback
     if not finished:
-        record(ReviewAction.SAVED, review, actor=actor, now=now)
+        audit_review(ReviewAction.SAVED, review, actor=actor, now=now)
         return
-    submit(review, opinion, actor=actor, now=now)
+    submit_review(review, opinion, actor=actor, now=now)
 
 
 def lock_criteria(stage: CallStage) -> None:
@@ -163,7 +165,7 @@ def save_scores(review: Review, opinion: Opinion) -> None:
         score.cannot_judge = entry.cannot_judge
 
 
-def submit(review: Review, opinion: Opinion, *, actor: Actor, now: datetime) -> None:
+def submit_review(review: Review, opinion: Opinion, *, actor: Actor, now: datetime) -> None:
     """Submit a review, compute its score, and update the application's result."""
     with db.session.no_autoflush:  # constraints hold only after all changes
         REVIEW.make("submit", review, actor=actor, now=now)
@@ -183,7 +185,7 @@ def submit(review: Review, opinion: Opinion, *, actor: Actor, now: datetime) -> 
     if is_for_applicant and (decision := lock_drafted_decision(review.application_id)):
         bump_version(decision)  # whoever has it open to approve has not read these words
     update_result(review.application_id, review.stage_id)
-    record(ReviewAction.SUBMITTED, review, actor=actor, now=now)
+    audit_review(ReviewAction.SUBMITTED, review, actor=actor, now=now)
 
 
 def take_away(review: Review, *, reason: str, actor: Actor, now: datetime) -> None:
@@ -191,27 +193,27 @@ def take_away(review: Review, *, reason: str, actor: Actor, now: datetime) -> No
     REVIEW.make("take_away", review, actor=actor, now=now)
     review.void_reason = reason
     update_result(review.application_id, review.stage_id)
-    record(ReviewAction.TAKEN_AWAY, review, actor=actor, now=now)
+    audit_review(ReviewAction.TAKEN_AWAY, review, actor=actor, now=now)
 
 
-def leave(review: Review, *, actor: Actor, now: datetime) -> None:
+def void_unread_review(review: Review, *, actor: Actor, now: datetime) -> None:
     """Void an unread review, since its reviewer reads no more."""
     REVIEW.make("leave", review, actor=actor, now=now)
     review.void_reason = LEFT
-    record(ReviewAction.TAKEN_AWAY, review, actor=actor, now=now)
+    audit_review(ReviewAction.TAKEN_AWAY, review, actor=actor, now=now)
 
 
-def restore(review: Review, *, actor: Actor, now: datetime) -> None:
+def restore_review(review: Review, *, actor: Actor, now: datetime) -> None:
     """Give an application back to its reviewer; what was handed in counts as before."""
-    revive(review, way_back(review), actor=actor, now=now)
-    record(ReviewAction.ASSIGNED, review, actor=actor, now=now)
+    revive_review(review, way_back(review), actor=actor, now=now)
+    audit_review(ReviewAction.ASSIGNED, review, actor=actor, now=now)
 
 
 def share_again(review: Review, *, actor: Actor, now: datetime) -> None:
     """Give a reviewer who is back an application that they had left unread."""
-    revive(review, "share_again", actor=actor, now=now)
+    revive_review(review, "share_again", actor=actor, now=now)
     review.assigned_by_id = actor.id
-    record(ReviewAction.ASSIGNED, review, actor=actor, now=now)
+    audit_review(ReviewAction.ASSIGNED, review, actor=actor, now=now)
 
 
 def way_back(review: Review) -> str:
@@ -219,7 +221,7 @@ def way_back(review: Review) -> str:
     return "count_again" if review.submitted_at else "give_back"
 
 
-def revive(review: Review, move: str, *, actor: Actor, now: datetime) -> None:
+def revive_review(review: Review, move: str, *, actor: Actor, now: datetime) -> None:
     """Let a void review be one again; if it is still to be written, of what was sent last."""
     REVIEW.make(move, review, actor=actor, now=now)
     review.void_reason = ""
@@ -228,7 +230,7 @@ def revive(review: Review, move: str, *, actor: Actor, now: datetime) -> None:
     update_result(review.application_id, review.stage_id)
 
 
-def record(action: ReviewAction, review: Review, *, actor: Actor, now: datetime) -> None:
+def audit_review(action: ReviewAction, review: Review, *, actor: Actor, now: datetime) -> None:
     """Record an internal event in the application's timeline."""
     about = AuditContext(internal=True)
     audit.record(action, review.application, actor=actor, now=now, about=about)

@@ -79,7 +79,7 @@ def remove_criterion(criterion: RubricCriterion, *, actor: Actor, now: datetime)
 def move_criterion(criterion: RubricCriterion, *, up: bool, actor: Actor, now: datetime) -> None:
     """Put a criterion one place earlier or later."""
     require_planned(criterion.stage.call)
-    positions.shift(list(criterion.stage.criteria), criterion, up=up)
+    positions.shift_row(list(criterion.stage.criteria), criterion, up=up)
     record_stage(criterion.stage.call, criterion.stage, actor=actor, now=now)
 
 

@@ -130,7 +130,7 @@ def move_stage(stage: CallStage, *, up: bool, actor: Actor, now: datetime) -> No
     place = rows.index(stage)
     for each in rows[max(place - 1, 0) : place + 1] if up else rows[place : place + 2]:
         require_unreached(each)
-    positions.shift(rows, stage, up=up)
+    positions.shift_row(rows, stage, up=up)
     record_stage(stage.call, stage, actor=actor, now=now)
 
 

@@ -97,7 +97,7 @@ def require_sense(words: RequirementWords, others: list[StartRule]) -> None:
 def raise_requirement(requirement: StartRequirement, *, actor: Actor, now: datetime) -> None:
     """Put something that companies owe one place earlier."""
     programme = programme_of(requirement, actor=actor)
-    positions.shift(list(queries.requirements(programme.id)), requirement, up=True)
+    positions.shift_row(list(queries.requirements(programme.id)), requirement, up=True)
     audit.record(ProgrammeAction.START_CHANGED, programme, actor=actor, now=now)
 
 

@@ -184,7 +184,7 @@ def unfit_offers(
     return UnfitOffers(unknown=unknown, without_room=without_room, waiting=waiting)
 
 
-def postpone(offer: Offer, reason: Sentence, *, actor: Actor, now: datetime) -> None:
+def postpone_signing(offer: Offer, reason: Sentence, *, actor: Actor, now: datetime) -> None:
     """Leave an offer open whose aid does not fit today, and hand it to whoever runs the cohort."""
     audit.record(ApplicationAction.SIGNING_POSTPONED, offer.application, actor=actor, now=now)
     company, until = offer.application.organisation, offer.expires_at
@@ -213,7 +213,7 @@ def notify_postponement(
     )
 
 
-def grant(
+def grant_package(
     participation: Participation, agreement: Agreement, *, actor: Actor, now: datetime
 ) -> None:
     """Grant what a signed agreement brings."""
@@ -222,10 +222,10 @@ def grant(
     for scheme, value in convert_to_euro(worth, now=now).items():
         words = AidWords(scheme=scheme, purpose=purpose)
         organisation = participation.organisation
-        ledger.grant(organisation, value, words, about=participation, actor=actor, now=now)
+        ledger.grant_aid(organisation, value, words, about=participation, actor=actor, now=now)
 
 
-def sign(
+def sign_agreement(
     participation: Participation, *, name: str, seen: int | None = None, actor: Actor, now: datetime
 ) -> bool:
     """Sign the agreement, in the version `seen`, for a company that came without an application.
@@ -248,8 +248,8 @@ def sign(
         return False
     participation.signed_at = now
     participation.signed_name, participation.signed_by_id = name, actor.id
-    ledger.release(participation)
-    grant(participation, agreement, actor=actor, now=now)
+    ledger.release_room(participation)
+    grant_package(participation, agreement, actor=actor, now=now)
     about = audit.AuditContext(organisation_id=company.id, note=name)
     audit.record(CohortAction.SIGNED, participation, actor=actor, now=now, about=about)
     staff = responsible_staff(participation.cohort, now=now)
@@ -318,7 +318,7 @@ def bring_back(participation: Participation, *, actor: Actor, now: datetime) -> 
             scheme=back.scheme, purpose=stored_text(back, "purpose"), part=back.about_part
         )
         company = participation.organisation
-        ledger.grant(company, value, words, about=participation, actor=actor, now=now)
+        ledger.grant_aid(company, value, words, about=participation, actor=actor, now=now)
     participation.aid_settled_at = None
     if participation.agreement is not None and participation.signed_at is None:
         participation.agreement = latest_agreement(participation.cohort_id)
@@ -341,7 +341,7 @@ def replace_agreement(place: Participation, agreement: Agreement, *, now: dateti
     if agreement.support != brought:
         # What does not fit is told when they sign; until then, the room that was held stays so.
         with suppress(Refused), db.session.begin_nested():
-            ledger.release(place)
+            ledger.release_room(place)
             hold_at_last_rate(place, agreement, now=now)
 
 
@@ -382,4 +382,4 @@ def grant_more(use: PlaceUse, number: int, *, key: UUID, actor: Actor, now: date
     purpose = in_both(Sentence(SO_MANY[use.kind], {"number": number}))
     scheme = aid_queries.scheme(line.scheme)
     words = AidWords(scheme=scheme, purpose=purpose, key=key, part=use.kind.value)
-    ledger.grant(place.organisation, value, words, about=place, actor=actor, now=now)
+    ledger.grant_aid(place.organisation, value, words, about=place, actor=actor, now=now)

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from sqlalchemy import select
 
-from portal.aid.service.ledger import release as release_aid
+from portal.aid.service.ledger import release_room as release_aid
 from portal.core.wording import Bilingual
 from portal.core.workflow import Step
 from portal.extensions import db
@@ -18,7 +18,7 @@ from portal.programmes.queries.cohorts import lock_participation
 from portal.programmes.queries.decisions import lock_pending_decision
 from portal.programmes.queries.interviews import taken_time
 from portal.programmes.queries.offers import lock_open_offer
-from portal.programmes.service.cohorts import leave
+from portal.programmes.service.cohorts import leave_cohort
 from portal.programmes.workflow import APPLICATION, DECISION, OFFER
 
 MERGED = Bilingual(
@@ -31,7 +31,7 @@ def end_dependents(application: Application, *, actor: Actor, now: datetime) -> 
     """End all that depends on an application. Places are given back once for each departure."""
     drop_decision(application, actor=actor, now=now)
     decline_offer(application, actor=actor, now=now)
-    leave_cohort(application, actor=actor, now=now)
+    end_participation(application, actor=actor, now=now)
     release_interview_time(application, now=now)
 
 
@@ -57,11 +57,11 @@ def decline_offer(application: Application, *, actor: Actor, now: datetime) -> N
     )
 
 
-def leave_cohort(application: Application, *, actor: Actor, now: datetime) -> None:
+def end_participation(application: Application, *, actor: Actor, now: datetime) -> None:
     """Leave the cohort that the application led to, if it did."""
     if participation := lock_participation(application):
         why = application.closed_reason
-        leave(participation, reason=why, actor=actor, now=now)
+        leave_cohort(participation, reason=why, actor=actor, now=now)
 
 
 def drop_decision(application: Application, *, actor: Actor, now: datetime) -> None:

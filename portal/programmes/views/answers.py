@@ -24,8 +24,7 @@ from portal.programmes.queries.answers import (
     QuestionnaireSection,
 )
 from portal.programmes.rules import answers as rules
-from portal.programmes.service import answers as service
-from portal.programmes.service import corrections, earlier_answers
+from portal.programmes.service import answers as service, corrections, earlier_answers
 from portal.programmes.views.blueprint import bp
 from portal.web.access import allows, current_actor, request_time
 
@@ -55,8 +54,8 @@ def section(current: QuestionnaireSection, form: SectionForm) -> ResponseReturnV
     application = current.application
     if form.accepted:
         actor, now = current_actor(), request_time()
-        answers = service.answer(application, form.inputs(), actor=actor, now=now)
-        earlier_answers.confirm(application, [each.key for each in form.questions])
+        answers = service.save_answers(application, form.inputs(), actor=actor, now=now)
+        earlier_answers.confirm_answers(application, [each.key for each in form.questions])
         flash(_("Saved."))
         return redirect(next_url(current, answers))
     closed = rules.not_answerable(application, now=request_time())
@@ -92,7 +91,9 @@ def answer(subject: ApplicationQuestion, form: AnswerForm) -> ResponseReturnValu
     if not form.accepted:
         return form.refusal()
     inputs = [form.answer_input()]
-    answers = service.answer(subject.application, inputs, actor=current_actor(), now=request_time())
+    answers = service.save_answers(
+        subject.application, inputs, actor=current_actor(), now=request_time()
+    )
     saved = answers.get(subject.question.key)
     return {"version": saved.version if saved else 0}
 
@@ -103,7 +104,7 @@ def send(questionnaire: Questionnaire, form: SendForm) -> ResponseReturnValue:
     """Read a draft or a correction once more and send it; who may not send it sees who may."""
     application, actor = questionnaire.application, current_actor()
     if form.accepted:
-        corrections.send(application, seen=form.seen.data, actor=actor, now=request_time())
+        corrections.send_answers(application, seen=form.seen.data, actor=actor, now=request_time())
         flash(_("Your application is sent. We wrote you a receipt."))
         return redirect(url_for(".application", id=application.id))
     if request.method == "GET" and rules.not_answerable(application, now=request_time()):

@@ -12,21 +12,24 @@ from portal.platform import audit
 from portal.platform.organisations import people_of
 from portal.programmes import policy
 from portal.programmes.forms.applications import BeginForm, BeginForOthersForm, WithdrawForm
-from portal.programmes.queries import answers as answer_queries
-from portal.programmes.queries import applications as queries
-from portal.programmes.queries import calls as call_queries
-from portal.programmes.queries import extensions as extension_queries
-from portal.programmes.queries import public
+from portal.programmes.queries import (
+    answers as answer_queries,
+    applications as queries,
+    calls as call_queries,
+    extensions as extension_queries,
+    public,
+)
 from portal.programmes.queries.decision_basis import comments_for_applicant
 from portal.programmes.queries.interviews import taken_time
 from portal.programmes.queries.offers import waiting_position
 from portal.programmes.queries.organisations import organisation as organisation_of
 from portal.programmes.queries.programmes import contact_of
-from portal.programmes.rules import answers as answer_rules
-from portal.programmes.rules import applications as rules
-from portal.programmes.rules import calls as call_rules
-from portal.programmes.service import applications as service
-from portal.programmes.service import figures
+from portal.programmes.rules import (
+    answers as answer_rules,
+    applications as rules,
+    calls as call_rules,
+)
+from portal.programmes.service import applications as service, figures
 from portal.programmes.views.answers import files_of, first_incomplete, section_urls
 from portal.programmes.views.blueprint import bp
 from portal.programmes.views.messages import conversation_context
@@ -44,7 +47,7 @@ def begin(call: Call, form: BeginForm) -> ResponseReturnValue:
     if form.accepted:
         organisation = organisation_of(UUID(form.organisation.data))
         application = queries.live_application(call, organisation.id)
-        application = application or service.begin(
+        application = application or service.begin_application(
             call, organisation, actor=actor, now=request_time()
         )
         return redirect(url_for(".application", id=application.id))
@@ -66,7 +69,7 @@ def begin_for_newcomer(organisation: Organisation, slug: str) -> str | None:
         return url_for("programmes.index")
     if call_rules.not_open(call, now=now):
         return None
-    begun = service.begin(call, organisation, actor=actor, now=now)
+    begun = service.begin_application(call, organisation, actor=actor, now=now)
     if not answer_queries.questionnaire_of(begun).sections:
         return url_for("programmes.application", id=begun.id)
     return url_for("programmes.section", id=begun.id, position=1)
@@ -82,7 +85,7 @@ def begin_for_others(call: Call, form: BeginForOthersForm) -> ResponseReturnValu
     if form.accepted:
         organisation = organisation_of(form.found_id)
         application = queries.live_application(call, organisation.id)
-        application = application or service.begin(
+        application = application or service.begin_application(
             call, organisation, actor=current_actor(), now=request_time()
         )
         warn_if_unconfirmed(organisation)
@@ -190,7 +193,7 @@ def sent_context(application: Application) -> dict[str, object]:
 @allows(policy.binds_applicant, on=queries.application_with_call)
 def agree_to_figures(application: Application) -> ResponseReturnValue:
     """Agree that we may ask for figures later."""
-    figures.agree(application, actor=current_actor(), now=request_time())
+    figures.save_consent(application, actor=current_actor(), now=request_time())
     flash(_("Thank you. We may ask you for figures later."), "good")
     return redirect(url_for(".application", id=application.id))
 
@@ -211,7 +214,9 @@ def withdraw(application: Application, form: WithdrawForm) -> ResponseReturnValu
     actor = current_actor()
     if form.accepted:
         reason, seen = form.reason.data or "", form.seen.data
-        service.withdraw(application, reason=reason, seen=seen, actor=actor, now=request_time())
+        service.withdraw_application(
+            application, reason=reason, seen=seen, actor=actor, now=request_time()
+        )
         flash(_("The application is withdrawn."))
         return redirect(url_for(".application", id=application.id))
     form.seen.current = application.state.value

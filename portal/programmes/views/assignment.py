@@ -4,8 +4,7 @@ from collections import Counter
 
 from flask import flash, redirect, url_for
 from flask.typing import ResponseReturnValue
-from flask_babel import gettext as _
-from flask_babel import ngettext
+from flask_babel import gettext as _, ngettext
 
 from portal.core.alphabet import name_key
 from portal.core.errors import require_found
@@ -13,14 +12,15 @@ from portal.extensions import db
 from portal.models import Application, CallStage, Review, Reviewer
 from portal.programmes import policy
 from portal.programmes.forms.assignment import AgreedForm, GiveForm, ShareOutForm
-from portal.programmes.queries import assignment
-from portal.programmes.queries import results as result_queries
-from portal.programmes.queries import reviews as queries
-from portal.programmes.queries import stages as stage_queries
+from portal.programmes.queries import (
+    assignment,
+    results as result_queries,
+    reviews as queries,
+    stages as stage_queries,
+)
 from portal.programmes.queries.applications import application_with_history
 from portal.programmes.rules import assignment as rules
-from portal.programmes.service import assignment as service
-from portal.programmes.service import results, reviews
+from portal.programmes.service import assignment as service, results, reviews
 from portal.programmes.views.blueprint import bp
 from portal.programmes.workflow import REVIEW
 from portal.web.access import allows, current_actor, request_time
@@ -36,7 +36,7 @@ def share_out(stage: CallStage, form: ShareOutForm) -> ResponseReturnValue:
         flash(ngettext("%(num)s review is given.", "%(num)s reviews are given.", number), "good")
         return redirect(url_for(".reviewers", id=stage.id))
     pool = assignment.pool(stage)
-    plan = rules.propose(pool.readers, pool.needs)
+    plan = rules.propose_assignment(pool.readers, pool.needs)
     form.seen.data = service.fingerprint(plan)
     names = result_queries.names(stage, actor=actor)
     return form.page(

@@ -12,10 +12,13 @@ from portal.core.wording import N_, Sentence
 from portal.models import Application, ApplicationState, Call, DecisionState, Question, ResultRow
 from portal.platform.paging import PageOfRows
 from portal.programmes import policy
-from portal.programmes.queries import call_applications as queries
-from portal.programmes.queries import calls as call_queries
-from portal.programmes.queries import decisions, intake
-from portal.programmes.queries import extensions as extension_queries
+from portal.programmes.queries import (
+    call_applications as queries,
+    calls as call_queries,
+    decisions,
+    extensions as extension_queries,
+    intake,
+)
 from portal.programmes.queries.applications import application_with_call
 from portal.programmes.queries.call_applications import ApplicationFilter
 from portal.programmes.views.application_export import codebook, table_of, table_sheets
@@ -47,7 +50,7 @@ def call_applications(call: Call) -> ResponseReturnValue:
         is_past_deadline=over,
         chosen=filters,
         page=page,
-        pager_context=pager_context(call, filters, page, total=queries.count(passing)),
+        pager_context=pager_context(call, filters, page, total=queries.count_rows(passing)),
         states=list(ApplicationState),
         received=intake.count_received(call, actor=actor) if over else 0,
         approved=pending.get(DecisionState.APPROVED, 0),

@@ -15,17 +15,17 @@ from portal.programmes.forms.calls import (
     NewCriterionForm,
 )
 from portal.programmes.forms.preview import PreviewForm
-from portal.programmes.queries import calls as queries
-from portal.programmes.queries import extensions as extension_queries
-from portal.programmes.queries import programmes as programme_queries
-from portal.programmes.queries import questions as question_queries
-from portal.programmes.queries import stages as stage_queries
-from portal.programmes.queries import support as support_queries
+from portal.programmes.queries import (
+    calls as queries,
+    extensions as extension_queries,
+    programmes as programme_queries,
+    questions as question_queries,
+    stages as stage_queries,
+    support as support_queries,
+)
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.questions import CallPreview
-from portal.programmes.rules import calls as rules
-from portal.programmes.rules import offers as offer_rules
-from portal.programmes.rules import stages as stage_rules
+from portal.programmes.rules import calls as rules, offers as offer_rules, stages as stage_rules
 from portal.programmes.rules.conditions import conditions
 from portal.programmes.service import calls as service
 from portal.programmes.views.blueprint import bp

@@ -4,16 +4,17 @@ from collections.abc import Iterator, Sequence
 
 from flask import flash, redirect, request, url_for
 from flask.typing import ResponseReturnValue
-from flask_babel import gettext as _
-from flask_babel import ngettext
+from flask_babel import gettext as _, ngettext
 
 from portal.models import Cohort
 from portal.platform import language
 from portal.programmes import policy
 from portal.programmes.forms.cohort_companies import CompanyLetterForm, GiveMilestoneForm
-from portal.programmes.queries import cohort_companies as queries
-from portal.programmes.queries import milestone_templates as template_queries
-from portal.programmes.queries import programmes as programme_queries
+from portal.programmes.queries import (
+    cohort_companies as queries,
+    milestone_templates as template_queries,
+    programmes as programme_queries,
+)
 from portal.programmes.queries.cohort_companies import CompanyFilter, CompanyLine
 from portal.programmes.rules.cohort_needs import Need
 from portal.programmes.service import cohort_letters, cohorts, milestone_templates

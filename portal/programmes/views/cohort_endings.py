@@ -8,8 +8,7 @@ from portal.core.errors import Mistake
 from portal.models import Cohort
 from portal.programmes import policy
 from portal.programmes.forms.cohort_endings import EndCohortForm, ReopenCohortForm
-from portal.programmes.queries import cohort_endings as queries
-from portal.programmes.queries import programmes as programme_queries
+from portal.programmes.queries import cohort_endings as queries, programmes as programme_queries
 from portal.programmes.queries.cohort_endings import CohortEnding
 from portal.programmes.rules import cohort_endings as rules
 from portal.programmes.rules.cohorts import is_for_the_record

@@ -13,9 +13,11 @@ from portal.programmes.forms.cohort_sessions import (
     PlanSessionForm,
 )
 from portal.programmes.mails.cohort_sessions import calendar_entry
-from portal.programmes.queries import cohort_sessions as queries
-from portal.programmes.queries import cohorts as cohort_queries
-from portal.programmes.queries import programmes as programme_queries
+from portal.programmes.queries import (
+    cohort_sessions as queries,
+    cohorts as cohort_queries,
+    programmes as programme_queries,
+)
 from portal.programmes.service import cohort_sessions as service
 from portal.programmes.views.blueprint import bp
 from portal.programmes.views.flashes import warn_of_unreached_companies
@@ -35,7 +37,7 @@ def plan_cohort_session(cohort: Cohort, form: PlanSessionForm) -> ResponseReturn
         closed = service.why_not_planned(cohort)
         return form.page("programmes/sessions/plan.html", cohort=cohort, closed=closed)
     key, actor, now = form.key.data, current_actor(), request_time()
-    session = service.plan(cohort, form.words(), key=key, actor=actor, now=now)
+    session = service.plan_session(cohort, form.words(), key=key, actor=actor, now=now)
     if session.starts_at <= now:
         flash(_("The session is written down. Say who came."), "good")
         return redirect(url_for(".attendance", id=session.id))
@@ -93,7 +95,7 @@ def edit_cohort_session(session: CohortSession, form: EditSessionForm) -> Respon
         "actor": current_actor(),
         "now": request_time(),
     }
-    service.edit(session, form.words(), **arguments)
+    service.edit_session(session, form.words(), **arguments)
     flash(_("Saved."), "good")
     warn_of_unreached_companies(session)
     return redirect_to_session(session)
@@ -104,7 +106,7 @@ def edit_cohort_session(session: CohortSession, form: EditSessionForm) -> Respon
 def cancel_cohort_session(session: CohortSession) -> ResponseReturnValue:
     """Cancel a session that is to come, or say that one did not take place."""
     now = request_time()
-    service.cancel(session, actor=current_actor(), now=now)
+    service.cancel_session(session, actor=current_actor(), now=now)
     notified = session.starts_at > now and session.cohort.held
     flash(
         _("The session is cancelled, and the companies are told.")

@@ -23,12 +23,14 @@ from portal.programmes.forms.cohorts import (
     ResponsibleForm,
     TerminationForm,
 )
-from portal.programmes.queries import cohort_companies as company_queries
-from portal.programmes.queries import cohort_sessions as session_queries
-from portal.programmes.queries import cohorts as queries
-from portal.programmes.queries import programmes as programme_queries
-from portal.programmes.queries import start_requirements as start_queries
-from portal.programmes.queries import support as support_queries
+from portal.programmes.queries import (
+    cohort_companies as company_queries,
+    cohort_sessions as session_queries,
+    cohorts as queries,
+    programmes as programme_queries,
+    start_requirements as start_queries,
+    support as support_queries,
+)
 from portal.programmes.queries.cohort_companies import CompanyFilter
 from portal.programmes.queries.cohorts import ParticipationMove
 from portal.programmes.queries.figure_curves import own_figures
@@ -44,8 +46,7 @@ from portal.programmes.rules.cohorts import (
 )
 from portal.programmes.rules.offers import OVER, no_free_place
 from portal.programmes.rules.register_figures import closure_figure
-from portal.programmes.service import cohort_days, returns
-from portal.programmes.service import cohorts as service
+from portal.programmes.service import cohort_days, cohorts as service, returns
 from portal.programmes.views.blueprint import bp
 from portal.programmes.views.flashes import flash_applicant_told
 from portal.programmes.workflow import PARTICIPATION
@@ -106,7 +107,7 @@ def admit(cohort: Cohort, form: AdmitForm) -> ResponseReturnValue:
         page, closed = "programmes/cohorts/admit.html", no_free_place(cohort)
         return form.page(page, cohort=cohort, closed=closed, is_told=not is_for_the_record(cohort))
     company = organisation(form.found_id)
-    participation = service.admit(
+    participation = service.admit_company(
         cohort,
         company,
         reason=form.reason.data or "",
@@ -227,7 +228,9 @@ def name_next_step(participation: Participation, form: NextStepForm) -> Response
 @allows(policy.guides_company, on=queries.participation_to_move)
 def move_participation(moved: ParticipationMove) -> ResponseReturnValue:
     """Let a company begin, pause, go on or graduate."""
-    service.move(moved.participation, moved.move, actor=current_actor(), now=request_time())
+    service.move_participation(
+        moved.participation, moved.move, actor=current_actor(), now=request_time()
+    )
     flash(_("Saved."))
     return redirect_to_cohort(moved.participation.id)
 
@@ -247,7 +250,7 @@ def finish_participation(
     """Let a company finish without graduating."""
     if not form.accepted:
         return departure_page(form, participation, "finish")
-    service.finish(
+    service.finish_participation(
         participation,
         reason=form.reason.data or "",
         by_language=form.reason_by_language(),
@@ -265,7 +268,7 @@ def leave_cohort(participation: Participation, form: DepartureForm) -> ResponseR
     if not form.accepted:
         return departure_page(form, participation, "leave")
     reason = form.reason.data or ""
-    service.leave(participation, reason=reason, actor=current_actor(), now=request_time())
+    service.leave_cohort(participation, reason=reason, actor=current_actor(), now=request_time())
     flash(_("The company has left the cohort. Its place is free."))
     return redirect_to_cohort(participation.id)
 
@@ -291,7 +294,9 @@ def end_participation(participation: Participation, form: EndForm) -> ResponseRe
         text = _("The company is on the waiting list again, and it is told. Its place is free.")
         flash_applicant_told(require_found(came_by), text)
     else:
-        service.terminate(participation, reason=reason, by_language=texts, actor=actor, now=now)
+        service.terminate_participation(
+            participation, reason=reason, by_language=texts, actor=actor, now=now
+        )
         flash_told(participation, _("The participation has ended. Its place is free."))
     return redirect_to_cohort(participation.id)
 
@@ -305,7 +310,7 @@ def readmit(participation: Participation, form: ReadmitForm) -> ResponseReturnVa
         closed = returns.why_not_readmitted(participation) or returns.why_no_place(participation)
         return form.page(page, participation=participation, closed=closed, has_aid=has_aid)
     comes_back = "declared" in form
-    returns.readmit(
+    returns.readmit_company(
         participation,
         reason=form.reason.data or "",
         by_language=form.reason_by_language(),

@@ -11,10 +11,9 @@ from portal.programmes.forms.reopenings import ReopenForm
 from portal.programmes.queries import answers as queries
 from portal.programmes.queries.answers import Questionnaire
 from portal.programmes.queries.applications import application_with_call
-from portal.programmes.queries.revisions import SentApplication, compare, sent_application
+from portal.programmes.queries.revisions import SentApplication, compare_revisions, sent_application
 from portal.programmes.rules.reopenings import not_reopenable
-from portal.programmes.service import corrections as service
-from portal.programmes.service import reopenings
+from portal.programmes.service import corrections as service, reopenings
 from portal.programmes.views.blueprint import bp
 from portal.programmes.views.flashes import flash_applicant_told
 from portal.web.access import allows, current_actor, request_time, sees
@@ -27,7 +26,7 @@ def drop_changes(questionnaire: Questionnaire, form: DropForm) -> ResponseReturn
     application = questionnaire.application
     if form.accepted:
         seen, actor = form.seen.data or None, current_actor()
-        service.drop(application, seen=seen, actor=actor, now=request_time())
+        service.drop_correction(application, seen=seen, actor=actor, now=request_time())
         flash(_("Your changes are dropped. What you sent counts."))
     return redirect(url_for(".application", id=application.id))
 
@@ -45,7 +44,7 @@ def versions(sent: SentApplication) -> ResponseReturnValue:
         "programmes/corrections/versions.html",
         application=sent.application,
         revisions=sent.revisions,
-        compared=compare(sent, before, after) if before and after else None,
+        compared=compare_revisions(sent, before, after) if before and after else None,
         may_assess=policy.assesses_application(current_actor(), sent.application),
     )
 
@@ -55,7 +54,7 @@ def versions(sent: SentApplication) -> ResponseReturnValue:
 def reopen(application: Application, form: ReopenForm) -> ResponseReturnValue:
     """Have an applicant correct some pages of what was sent."""
     if form.accepted and form.until.data:
-        reopenings.reopen(
+        reopenings.reopen_sections(
             application,
             form.sections.data,
             request=form.request.data or "",
@@ -76,6 +75,6 @@ def reopen(application: Application, form: ReopenForm) -> ResponseReturnValue:
 @allows(policy.assesses_application, on=application_with_call)
 def close_again(application: Application) -> ResponseReturnValue:
     """Close what was opened again before its time."""
-    reopenings.close(application, actor=current_actor(), now=request_time())
+    reopenings.close_sections(application, actor=current_actor(), now=request_time())
     flash(_("Nothing can be corrected any more. What was sent last counts."), "good")
     return redirect(url_for(".assess", id=application.id))

@@ -2,8 +2,7 @@
 
 from flask import flash, redirect, request, url_for
 from flask.typing import ResponseReturnValue
-from flask_babel import gettext as _
-from flask_babel import ngettext
+from flask_babel import gettext as _, ngettext
 
 from portal.core.wording import Sentence
 from portal.models import Actor, Application, ApplicationDecision, Outcome
@@ -129,7 +128,9 @@ def prepare_decision(application: Application, form: DecisionForm) -> ResponseRe
     """Prepare a decision, or reword it."""
     if form.accepted:
         words, seen = fill_for(application, form.words()), form.edited_version.data
-        service.prepare(application, words, version=seen, actor=current_actor(), now=request_time())
+        service.prepare_decision(
+            application, words, version=seen, actor=current_actor(), now=request_time()
+        )
         flash(_("The decision is prepared. Somebody else on the team has to approve it."))
         return redirect_to_decision(application)
     decision = application.pending_decision
@@ -150,7 +151,7 @@ def approve_decision(decision: ApplicationDecision, form: ApproveForm) -> Respon
     """Show a decision to somebody who did not prepare it, and let them agree."""
     if form.accepted:
         before, seen = decision.prepared_by.name, form.edited_version.data
-        if service.approve(decision, seen=seen, actor=current_actor(), now=request_time()):
+        if service.approve_decision(decision, seen=seen, actor=current_actor(), now=request_time()):
             flash(_("The decision is approved. The applicant learns of it when you publish it."))
         else:
             flash(taken_over_from(before), "warning")
@@ -177,7 +178,7 @@ def taken_over_from(before: str) -> str:
 @allows(policy.prepares_decision, on=queries.decision)
 def revoke_decision(decision: ApplicationDecision) -> ResponseReturnValue:
     """Take back a decision that nobody outside has heard of."""
-    service.revoke(decision, actor=current_actor(), now=request_time())
+    service.revoke_decision(decision, actor=current_actor(), now=request_time())
     flash(_("The decision is taken back. The applicant never heard of it."))
     return redirect_to_decision(decision.application)
 
@@ -186,7 +187,7 @@ def revoke_decision(decision: ApplicationDecision) -> ResponseReturnValue:
 @allows(policy.prepares_decision, on=queries.decision)
 def publish_decision(decision: ApplicationDecision) -> ResponseReturnValue:
     """Let one decision take effect."""
-    service.publish(decision, actor=current_actor(), now=request_time())
+    service.publish_decision(decision, actor=current_actor(), now=request_time())
     message = _("The decision is published, and the applicant is told.")
     flash_applicant_told(decision.application, message)
     return redirect_to_decision(decision.application)

@@ -9,8 +9,7 @@ from flask_babel import gettext as _
 from portal.models import Application, Call, DeadlineExtension
 from portal.programmes import policy
 from portal.programmes.forms.extensions import CallExtensionForm, ExtensionForm
-from portal.programmes.queries import calls as call_queries
-from portal.programmes.queries import extensions as queries
+from portal.programmes.queries import calls as call_queries, extensions as queries
 from portal.programmes.queries.applications import application_with_call, live_application
 from portal.programmes.queries.organisations import organisation as organisation_of
 from portal.programmes.rules import extensions as rules
@@ -27,7 +26,9 @@ def extensions(call: Call, form: CallExtensionForm) -> ResponseReturnValue:
     """Show who has more time than others to answer a call, and give it to somebody."""
     if form.accepted:
         organisation, actor = organisation_of(form.found_id), current_actor()
-        service.extend(call, organisation, **form.arguments(), actor=actor, now=request_time())
+        service.extend_deadline(
+            call, organisation, **form.arguments(), actor=actor, now=request_time()
+        )
         flash_told(call, organisation.id, _("They have more time, and we wrote to them."))
         return redirect(url_for(".extensions", id=call.id))
     granted, sent, now = queries.extensions_of(call), queries.sent_since(call), request_time()
@@ -61,7 +62,9 @@ def extend(application: Application, form: ExtensionForm) -> ResponseReturnValue
     call = application.call
     if form.accepted:
         organisation, actor = application.organisation, current_actor()
-        service.extend(call, organisation, **form.arguments(), actor=actor, now=request_time())
+        service.extend_deadline(
+            call, organisation, **form.arguments(), actor=actor, now=request_time()
+        )
         flash_applicant_told(application, _("They have more time, and we wrote to them."))
         return redirect(url_for(".assess", id=application.id))
     return form.page(
@@ -74,4 +77,4 @@ def extend(application: Application, form: ExtensionForm) -> ResponseReturnValue
 def flash_told(call: Call, organisation_id: UUID, text: str) -> None:
     """Say that an organisation is told of its time, if anybody there reads such letters."""
     application = live_application(call, organisation_id)
-    flash_read_by(service.readers(organisation_id, application, now=request_time()), text)
+    flash_read_by(service.people_to_notify(organisation_id, application, now=request_time()), text)

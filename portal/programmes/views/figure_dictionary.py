@@ -7,8 +7,7 @@ from flask_babel import gettext as _
 from portal.models import Figure, Programme
 from portal.programmes import policy
 from portal.programmes.forms.figure_dictionary import EditFigureForm, EditPlanForm, FigureForm
-from portal.programmes.queries import figures as queries
-from portal.programmes.queries import programmes as programme_queries
+from portal.programmes.queries import figures as queries, programmes as programme_queries
 from portal.programmes.queries.figures import FigureMove
 from portal.programmes.service import figure_dictionary as service
 from portal.programmes.views.blueprint import bp

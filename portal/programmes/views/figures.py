@@ -21,17 +21,15 @@ from portal.programmes.forms.figures import (
     read_shown_at,
 )
 from portal.programmes.presentation.figures import write_source
-from portal.programmes.queries import figure_requests as queries
-from portal.programmes.queries import figure_sheets as sheets
+from portal.programmes.queries import figure_requests as queries, figure_sheets as sheets
 from portal.programmes.queries.figure_curves import own_figures
 from portal.programmes.queries.figure_sheets import FigureSheet
 from portal.programmes.rules.figure_times import is_answered
-from portal.programmes.service import figure_answers as service
-from portal.programmes.service import figure_requests
+from portal.programmes.service import figure_answers as service, figure_requests
 from portal.programmes.views.blueprint import bp, figures_bp
 from portal.programmes.workflow import FIGURES
 from portal.web.access import allows, current_actor, find_actor_if_known, request_time, sees
-from portal.web.error_pages import explain
+from portal.web.error_pages import explain_refusal
 from portal.web.flashes import flash_read_by
 from portal.web.forms.form import KeyedButton
 from portal.web.headers import for_one_reader
@@ -49,7 +47,7 @@ OLD_LINK = Sentence(
 def explain_old_link(error: Missing) -> ResponseReturnValue:
     """Say what became of a link. Only colleagues, who know one another, read who is asked now."""
     name = error.now_asked if isinstance(error, queries.PassedOn) else ""
-    return explain(Sentence(ASKED_NOW, {"person": name}) if name else OLD_LINK, 404)
+    return explain_refusal(Sentence(ASKED_NOW, {"person": name}) if name else OLD_LINK, 404)
 
 
 @figures_bp.route("/<token>", methods=["GET", "POST"])
@@ -58,7 +56,7 @@ def answer(sheet: FigureSheet, form: FiguresForm) -> ResponseReturnValue:
     """Let whoever has the letter tell the figures. Opening the link changes nothing."""
     figure_request = sheet.request
     if form.accepted:
-        service.answer(figure_request, form.answer(), now=request_time())
+        service.answer_request(figure_request, form.answer(), now=request_time())
         return redirect(url_for(".answer", **(request.view_args or {})))
     is_done = is_answered(figure_request)
     corrects = figure_request.state is FigureRequestState.ANSWERED and "correct" in request.args
@@ -122,7 +120,7 @@ def move_figures(moved: queries.RequestMove) -> ResponseReturnValue:
     """Accept what a company told, or ask it again."""
     actor, now = current_actor(), request_time()
     if moved.move == "accept":
-        service.accept(moved.request, shown_at=read_shown_at(), actor=actor, now=now)
+        service.accept_figures(moved.request, shown_at=read_shown_at(), actor=actor, now=now)
     else:
         service.ask_company(moved.request, actor=actor, now=now)
     flash(_("Saved."))
@@ -157,7 +155,9 @@ def waive_figures(figure_request: FigureRequest, form: WaiveFiguresForm) -> Resp
         page = "programmes/figures/waive.html"
         return form.page(page, figure_request=figure_request, closed=closed)
     reason = form.reason.data or ""
-    figure_requests.waive(figure_request, reason=reason, actor=current_actor(), now=request_time())
+    figure_requests.waive_request(
+        figure_request, reason=reason, actor=current_actor(), now=request_time()
+    )
     flash(_("Saved."))
     return redirect(url_for(".figure_request", id=figure_request.id))
 
@@ -183,6 +183,6 @@ def enter_figures(sheet: FigureSheet, form: EnterFiguresForm) -> ResponseReturnV
     """Put down what staff learned elsewhere."""
     if not form.accepted:
         return form.page("programmes/figures/enter.html", sheet=sheet, figure_request=sheet.request)
-    service.enter(sheet.request, form.answer(), actor=current_actor(), now=request_time())
+    service.enter_figures(sheet.request, form.answer(), actor=current_actor(), now=request_time())
     flash(_("Saved."))
     return redirect(url_for(".figure_request", id=sheet.request.id))

@@ -13,10 +13,8 @@ from portal.programmes.forms.funder_reports import (
     NewBudgetLineForm,
     ReportForm,
 )
-from portal.programmes.presentation import funder_copies as copies
-from portal.programmes.presentation import funder_reports as presentation
-from portal.programmes.queries import funder_reports as queries
-from portal.programmes.queries import programmes as programme_queries
+from portal.programmes.presentation import funder_copies as copies, funder_reports as presentation
+from portal.programmes.queries import funder_reports as queries, programmes as programme_queries
 from portal.programmes.service import funder_reports as service
 from portal.programmes.views.blueprint import bp
 from portal.web.access import allows, current_actor, request_time
@@ -31,7 +29,7 @@ def funder_reports(programme: Programme, form: ReportForm) -> ResponseReturnValu
     if form.accepted:
         first, last, key = form.from_on.data, form.to_on.data, form.key.data
         actor, now = current_actor(), request_time()
-        report = service.begin(programme, first, last, key=key, actor=actor, now=now)
+        report = service.begin_report(programme, first, last, key=key, actor=actor, now=now)
         return redirect(url_for(".funder_report", id=report.id))
     reports = queries.reports(programme, actor=current_actor())
     return form.page("programmes/reports/reports.html", programme=programme, reports=reports)
@@ -78,7 +76,7 @@ def hand_over_report(report: FunderReport, form: HandOverForm) -> ResponseReturn
 def discard_report(report: FunderReport, form: Form) -> ResponseReturnValue:
     """Throw away a report that nobody was given."""
     programme_id = report.programme_id
-    service.discard(report, actor=current_actor(), now=request_time())
+    service.discard_report(report, actor=current_actor(), now=request_time())
     flash(_("The report is gone."))
     return redirect(url_for(".funder_reports", id=programme_id))
 

@@ -4,8 +4,7 @@ from collections import defaultdict
 
 from flask import flash, redirect, url_for
 from flask.typing import ResponseReturnValue
-from flask_babel import gettext as _
-from flask_babel import ngettext
+from flask_babel import gettext as _, ngettext
 
 from portal.core.wording import list_names
 from portal.models import Call

@@ -7,8 +7,7 @@ from flask_babel import gettext as _
 from portal.models import Application, CallStage, InterviewTime
 from portal.programmes import policy
 from portal.programmes.forms.interviews import OfferTimesForm, TakeTimeForm
-from portal.programmes.queries import interviews as queries
-from portal.programmes.queries import stages as stage_queries
+from portal.programmes.queries import interviews as queries, stages as stage_queries
 from portal.programmes.queries.applications import application_with_call
 from portal.programmes.queries.programmes import contact_of
 from portal.programmes.rules import stages as rules

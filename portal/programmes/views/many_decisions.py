@@ -2,16 +2,14 @@
 
 from flask import flash, redirect, url_for
 from flask.typing import ResponseReturnValue
-from flask_babel import gettext as _
-from flask_babel import ngettext
+from flask_babel import gettext as _, ngettext
 
 from portal.core.wording import list_names
 from portal.models import CallStage
 from portal.platform.language import translate_sentence
 from portal.programmes import policy
 from portal.programmes.forms.many_decisions import ApproveTogetherForm, DecideTogetherForm
-from portal.programmes.queries import many_decisions as queries
-from portal.programmes.queries import stages as stage_queries
+from portal.programmes.queries import many_decisions as queries, stages as stage_queries
 from portal.programmes.queries.decision_basis import basis_of, unmet_terms
 from portal.programmes.queries.many_decisions import DraftedDecisions
 from portal.programmes.service import many_decisions as service

@@ -4,8 +4,7 @@ from textwrap import shorten
 
 from flask import Response, flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
-from flask_babel import gettext as _
-from flask_babel import ngettext
+from flask_babel import gettext as _, ngettext
 
 from portal.models import Mentor, MentorSession, SessionSide, SessionState, SessionWord
 from portal.platform import calendar, language, mail
@@ -25,8 +24,7 @@ from portal.programmes.queries.mentorings import minutes_spent, own_mentorings
 from portal.programmes.queries.mentors import mentor as find_mentor
 from portal.programmes.rules import mentor_sessions as rules
 from portal.programmes.rules.mentor_sessions import not_reported_by_both
-from portal.programmes.service import mentor_reports
-from portal.programmes.service import mentor_sessions as service
+from portal.programmes.service import mentor_reports, mentor_sessions as service
 from portal.programmes.views.flashes import flash_told_of_session
 from portal.programmes.views.mentors import bp
 from portal.programmes.workflow import MENTOR_SESSION
@@ -110,7 +108,7 @@ def book(session: MentorSession, form: BookForm) -> ResponseReturnValue:
         ending = {each.cohort for each in form.places if each.cohort.ends_on < day}
         return form.page(page, session=session, own=own, spent=spent, ending=ending)
     actor, topic = current_actor(), form.topic.data or ""
-    service.book(session, form.chosen_id, topic=topic, actor=actor, now=request_time())
+    service.book_session(session, form.chosen_id, topic=topic, actor=actor, now=request_time())
     flash_told_of_session(session, _("Booked. You get an e-mail with an entry for your calendar."))
     return redirect_to_session(session)
 
@@ -136,7 +134,7 @@ def move(session: MentorSession, form: MoveSessionForm) -> ResponseReturnValue:
         "actor": current_actor(),
         "now": request_time(),
     }
-    if service.move(session, form.appointment(), **arguments):
+    if service.move_session(session, form.appointment(), **arguments):
         flash_told_of_session(session, _("Moved. Both sides get an e-mail, and calendars follow."))
     return redirect_to_session(session)
 
@@ -150,7 +148,7 @@ def cancel(session: MentorSession, form: CancelSessionForm) -> ResponseReturnVal
         closed = MENTOR_SESSION.why_closed(ending, session, actor=current_actor())
         return form.page("programmes/mentors/cancel.html", session=session, closed=closed)
     actor, reason, reopen = current_actor(), form.reason.data or "", form.reopens(session)
-    service.cancel(session, reason=reason, reopen=reopen, actor=actor, now=request_time())
+    service.cancel_session(session, reason=reason, reopen=reopen, actor=actor, now=request_time())
     if session.starts_at > request_time():
         flash_told_of_session(session, _("Cancelled. The other side is told."))
     else:
@@ -162,7 +160,7 @@ def cancel(session: MentorSession, form: CancelSessionForm) -> ResponseReturnVal
 @allows(policy.hosts_session, on=queries.session)
 def remove(session: MentorSession) -> ResponseReturnValue:
     """Take back a time that nobody has booked."""
-    service.remove(session, actor=current_actor(), now=request_time())
+    service.remove_office_hour(session, actor=current_actor(), now=request_time())
     flash(_("The time is taken back."), "good")
     own = policy.is_session_mentor(current_actor(), session)
     return redirect(url_for(".week") if own else url_for(".mentor", id=session.mentor_id))
@@ -188,7 +186,9 @@ def report(session: MentorSession, form: ReportForm) -> ResponseReturnValue:
         return form.page("programmes/mentors/report.html", session=session, closed=closed)
     actor, now = current_actor(), request_time()
     if "outcome" in form:
-        mentor_reports.report(session, form.absent(), form.session_notes(), actor=actor, now=now)
+        mentor_reports.report_session(
+            session, form.absent(), form.session_notes(), actor=actor, now=now
+        )
     else:
         mentor_reports.change_notes(session, form.session_notes(), actor=actor, now=now)
     flash_saved(session, form)
@@ -213,7 +213,7 @@ def confirm(subject: queries.SessionOutcome) -> ResponseReturnValue:
     """Say as a company whether one met, or who did not come."""
     absent = None if subject.outcome == "held" else SessionSide.of(subject.outcome)
     seen, actor = request.form.get("minutes", type=int), current_actor()
-    mentor_reports.report(
+    mentor_reports.report_session(
         subject.session, absent, seen_minutes=seen, actor=actor, now=request_time()
     )
     flash(_("Thank you. That is written down."), "good")

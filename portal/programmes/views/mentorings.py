@@ -8,8 +8,7 @@ from portal.models import Mentoring, Participation
 from portal.programmes import policy
 from portal.programmes.forms.mentor_sessions import PlanSessionForm
 from portal.programmes.forms.mentors import ChangeTermsForm, MatchForm
-from portal.programmes.queries import mentor_sessions as session_queries
-from portal.programmes.queries import mentorings as queries
+from portal.programmes.queries import mentor_sessions as session_queries, mentorings as queries
 from portal.programmes.queries.cohorts import participation as find_participation
 from portal.programmes.service import mentor_sessions, mentorings
 from portal.programmes.views.flashes import flash_both_told, flash_told_of_session
@@ -24,7 +23,9 @@ def match(participation: Participation, form: MatchForm) -> ResponseReturnValue:
     if not form.accepted or form.chosen_id is None:
         return form.page("programmes/mentors/match.html", participation=participation)
     actor, now = current_actor(), request_time()
-    mentoring = mentorings.agree(participation, form.chosen_id, form.terms(), actor=actor, now=now)
+    mentoring = mentorings.begin_mentoring(
+        participation, form.chosen_id, form.terms(), actor=actor, now=now
+    )
     flash_both_told(mentoring, _("The mentor and the company are told."))
     return redirect(url_for(".mentoring", id=mentoring.id))
 
@@ -67,7 +68,9 @@ def change_terms(mentoring: Mentoring, form: ChangeTermsForm) -> ResponseReturnV
         closed = mentorings.why_not_editable(mentoring)
         return form.page("programmes/mentors/change_terms.html", mentoring=mentoring, closed=closed)
     version, actor = form.edited_version.data, current_actor()
-    mentorings.change(mentoring, form.terms(), version=version, actor=actor, now=request_time())
+    mentorings.change_mentoring(
+        mentoring, form.terms(), version=version, actor=actor, now=request_time()
+    )
     flash(_("Saved."), "good")
     return redirect(url_for(".mentoring", id=mentoring.id))
 
@@ -76,7 +79,7 @@ def change_terms(mentoring: Mentoring, form: ChangeTermsForm) -> ResponseReturnV
 @allows(policy.runs_mentoring, on=queries.mentoring)
 def end_mentoring(mentoring: Mentoring) -> ResponseReturnValue:
     """End what goes on between a mentor and a company."""
-    mentorings.end(mentoring, actor=current_actor(), now=request_time())
+    mentorings.end_mentoring(mentoring, actor=current_actor(), now=request_time())
     flash_both_told(mentoring, _("Ended. Both sides are told."))
     return redirect(url_for(".mentoring", id=mentoring.id))
 
@@ -89,7 +92,7 @@ def plan_session(mentoring: Mentoring, form: PlanSessionForm) -> ResponseReturnV
         closed = mentor_sessions.why_not_planned(mentoring, now=request_time())
         return form.page("programmes/mentors/plan_session.html", mentoring=mentoring, closed=closed)
     actor, now = current_actor(), request_time()
-    session = mentor_sessions.plan(mentoring, form.appointment(), actor=actor, now=now)
+    session = mentor_sessions.plan_session(mentoring, form.appointment(), actor=actor, now=now)
     if session.starts_at > now:
         flash_told_of_session(session, _("The time is planned."))
     else:

@@ -14,9 +14,11 @@ from portal.programmes.forms.mentors import (
     EditProfileForm,
     InviteMentorForm,
 )
-from portal.programmes.queries import mentor_sessions as session_queries
-from portal.programmes.queries import mentorings as mentoring_queries
-from portal.programmes.queries import mentors as queries
+from portal.programmes.queries import (
+    mentor_sessions as session_queries,
+    mentorings as mentoring_queries,
+    mentors as queries,
+)
 from portal.programmes.queries.desk import own_participations
 from portal.programmes.queries.mentor_people import not_told_of_absence, not_told_of_return
 from portal.programmes.service import mentors as service
@@ -68,7 +70,9 @@ def invite(form: InviteMentorForm) -> ResponseReturnValue:
     """Ask somebody to be a mentor."""
     if not form.accepted:
         return form.page("programmes/mentors/invite.html")
-    service.invite(form.invitee(), key=form.key.data, actor=current_actor(), now=request_time())
+    service.invite_mentor(
+        form.invitee(), key=form.key.data, actor=current_actor(), now=request_time()
+    )
     flash_people_told([form.invitee().email], _("Asked. They answer with a link in the letter."))
     return redirect(url_for(".index"))
 
@@ -125,7 +129,7 @@ def accept(mentor: Mentor, form: AcceptMentorForm) -> ResponseReturnValue:
     if not form.accepted:
         closed = service.why_not_invited(mentor)
         return form.page("programmes/mentors/accept.html", mentor=mentor, closed=closed)
-    service.accept(mentor, form.profile(), actor=current_actor(), now=request_time())
+    service.accept_invitation(mentor, form.profile(), actor=current_actor(), now=request_time())
     flash(_("Thank you. Open some hours, so that companies can book them."), "good")
     return redirect(url_for(".week"))
 
@@ -134,7 +138,7 @@ def accept(mentor: Mentor, form: AcceptMentorForm) -> ResponseReturnValue:
 @allows(policy.is_mentor, on=queries.mentor)
 def decline(mentor: Mentor) -> ResponseReturnValue:
     """Say no."""
-    service.decline(mentor, actor=current_actor(), now=request_time())
+    service.decline_invitation(mentor, actor=current_actor(), now=request_time())
     flash(_("Thank you for telling us. We ask somebody else."))
     return redirect(url_for("site.desk"))
 
@@ -146,7 +150,7 @@ def edit(mentor: Mentor, form: EditProfileForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("programmes/mentors/edit.html", mentor=mentor)
     version, actor = form.edited_version.data, current_actor()
-    service.edit(mentor, form.profile(), version=version, actor=actor, now=request_time())
+    service.edit_profile(mentor, form.profile(), version=version, actor=actor, now=request_time())
     flash(_("Saved."), "good")
     return redirect(url_for(".mentor", id=mentor.id))
 
@@ -177,7 +181,7 @@ def away(mentor: Mentor, form: AwayForm) -> ResponseReturnValue:
 def end(mentor: Mentor) -> ResponseReturnValue:
     """Let somebody be a mentor no more."""
     unreached = not_told_of_absence(mentor, now=request_time())
-    service.end(mentor, actor=current_actor(), now=request_time())
+    service.end_mentor_role(mentor, actor=current_actor(), now=request_time())
     all_told = _("%(name)s is no mentor any more. Companies are told.", name=mentor.person.name)
     flash(_("Saved.") if unreached else all_told)
     warn_of_companies_without_reader(unreached)

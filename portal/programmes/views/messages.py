@@ -53,7 +53,7 @@ def messages(application: Application, form: MessageForm) -> ResponseReturnValue
     """Show all that was written about an application, and write to the other side."""
     actor = current_actor()
     if form.accepted:
-        service.write(
+        service.send_message(
             application,
             form.text.data or "",
             seen=form.last_seen,

@@ -14,8 +14,7 @@ from portal.programmes.forms.cohorts import (
     JudgeForm,
     MilestoneForm,
 )
-from portal.programmes.queries import cohorts as company_queries
-from portal.programmes.queries import milestones as queries
+from portal.programmes.queries import cohorts as company_queries, milestones as queries
 from portal.programmes.queries.milestones import MilestoneMove
 from portal.programmes.rules import cohorts as cohort_rules
 from portal.programmes.service import milestones as service
@@ -83,15 +82,15 @@ def edit_milestone(milestone: Milestone, form: EditMilestoneForm) -> ResponseRet
         "actor": current_actor(),
         "now": request_time(),
     }
-    service.edit(milestone, form.words(), **arguments)
+    service.edit_milestone(milestone, form.words(), **arguments)
     flash(_("Saved."))
     return redirect_to_milestone(milestone)
 
 
 MOVES = {
-    "start": service.start,
+    "start": service.start_milestone,
     "judge_again": service.judge_again,
-    "reopen": service.reopen,
+    "reopen": service.reopen_milestone,
 }
 
 
@@ -132,7 +131,7 @@ def judge_milestone(milestone: Milestone, form: JudgeForm) -> ResponseReturnValu
     """Say whether a milestone counts as achieved."""
     if form.accepted:
         achieved, note = form.verdict.data == "achieved", form.note.data or ""
-        service.judge(
+        service.judge_milestone(
             milestone, achieved=achieved, note=note, by_language=form.reason_by_language(),
             seen=form.seen.data, actor=current_actor(), now=request_time(),
         )  # fmt: skip
@@ -149,7 +148,7 @@ def judge_milestone(milestone: Milestone, form: JudgeForm) -> ResponseReturnValu
 def drop_milestone(milestone: Milestone, form: DropForm) -> ResponseReturnValue:
     """Give a milestone up."""
     if form.accepted:
-        service.drop(
+        service.drop_milestone(
             milestone, reason=form.reason.data or "", by_language=form.reason_by_language(),
             together=bool(form.together and form.together.data), seen=form.seen.data,
             actor=current_actor(), now=request_time(),

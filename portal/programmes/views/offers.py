@@ -51,7 +51,7 @@ def accept_offer(offer: Offer, form: AcceptForm) -> ResponseReturnValue:
     """Take the offered place and sign its agreement."""
     if form.accepted:
         name = form.name.data or ""
-        joined = service.sign(offer, name=name, actor=current_actor(), now=request_time())
+        joined = service.try_signing(offer, name=name, actor=current_actor(), now=request_time())
         if joined is None:
             flash(_("You cannot sign today. The offer runs on, and the team writes to you."))
             return redirect(url_for(".offer", id=offer.application_id))
@@ -69,7 +69,7 @@ def decline_offer(offer: Offer, form: DeclineForm) -> ResponseReturnValue:
     """Turn the offered place down."""
     if form.accepted:
         note = form.note.data or ""
-        service.decline(offer, note=note, actor=current_actor(), now=request_time())
+        service.decline_offer(offer, note=note, actor=current_actor(), now=request_time())
         flash(_("The offer is declined. Thank you for telling us."))
         return redirect(url_for(".application", id=offer.application_id))
     return form.page(
@@ -108,7 +108,9 @@ def promote(application: Application, form: PromoteForm) -> ResponseReturnValue:
     """Offer a free place to somebody on the waiting list."""
     if form.accepted:
         reason = form.reason.data or ""
-        service.promote(application, reason=reason, actor=current_actor(), now=request_time())
+        service.promote_applicant(
+            application, reason=reason, actor=current_actor(), now=request_time()
+        )
         flash_applicant_told(application, _("The place is offered, and the applicant is told."))
         return redirect(url_for(".cohort", id=application.call.cohort_id))
     return promotion_page(application, form)
@@ -137,7 +139,7 @@ def promotion_page(application: Application, form: PromoteForm) -> ResponseRetur
 def release(application: Application, form: ReleaseForm) -> ResponseReturnValue:
     """Take an applicant off the waiting list for good."""
     if form.accepted:
-        service.release(
+        service.release_applicant(
             application,
             message=form.message.data or "",
             by_language=form.reason_by_language(),

@@ -10,9 +10,7 @@ from flask_babel import gettext as _
 from portal.models import Application, CallStage, Review, StageResult
 from portal.platform.language import localized_text
 from portal.programmes import policy
-from portal.programmes.queries import panel as queries
-from portal.programmes.queries import scores
-from portal.programmes.queries import stages as stage_queries
+from portal.programmes.queries import panel as queries, scores, stages as stage_queries
 from portal.programmes.views.blueprint import bp
 from portal.web.access import allows, current_actor, request_time
 from portal.web.exports import download

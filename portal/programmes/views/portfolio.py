@@ -22,8 +22,7 @@ from portal.platform.language import localized_text, translate_sentence
 from portal.programmes import policy
 from portal.programmes.forms.figures import read_shown_at
 from portal.programmes.presentation.figures import describe_change, describe_missing, name_time
-from portal.programmes.queries import portfolio as queries
-from portal.programmes.queries import programmes as programme_queries
+from portal.programmes.queries import portfolio as queries, programmes as programme_queries
 from portal.programmes.queries.portfolio_changes import count_company_states
 from portal.programmes.queries.portfolio_scope import Scope
 from portal.programmes.rules.portfolio import FigureAnswer, value_of
@@ -150,11 +149,11 @@ def remarks(
     """Name the figures of a row that are from registers, and those that the sums leave out."""
     values = [(name, figure, value) for name, figure, value in answers if value]
     registers = [name for name, _figure, value in values if value.source is FigureSource.REGISTER]
-    void = [name for name, figure, value in values if not counts(value, figure, row)]
+    void = [name for name, figure, value in values if not is_in_sums(value, figure, row)]
     return ", ".join(registers), ", ".join(void)
 
 
-def counts(value: queries.Value, figure: Figure, row: ResultRow) -> bool:
+def is_in_sums(value: queries.Value, figure: Figure, row: ResultRow) -> bool:
     """Tell whether the sums of the pages hold a value as it stands in the file."""
     if not row.is_counted or (figure.is_share and row.fate is CompanyFate.CLOSED):
         return False

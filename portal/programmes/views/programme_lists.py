@@ -12,12 +12,16 @@ from portal.programmes.forms.start_requirements import (
     EditRequirementForm,
     StartItemForm,
 )
-from portal.programmes.queries import milestone_templates as template_queries
-from portal.programmes.queries import programmes as queries
-from portal.programmes.queries import start_requirements as start_queries
+from portal.programmes.queries import (
+    milestone_templates as template_queries,
+    programmes as queries,
+    start_requirements as start_queries,
+)
 from portal.programmes.queries.start_requirements import StartItem
-from portal.programmes.service import milestone_templates as template_service
-from portal.programmes.service import start_requirements as start_service
+from portal.programmes.service import (
+    milestone_templates as template_service,
+    start_requirements as start_service,
+)
 from portal.programmes.views.blueprint import bp
 from portal.web.access import allows, current_actor, request_time
 

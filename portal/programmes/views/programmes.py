@@ -15,8 +15,7 @@ from portal.programmes.forms.programmes import (
     NewCohortForm,
     NewProgrammeForm,
 )
-from portal.programmes.queries import calls as call_queries
-from portal.programmes.queries import programmes as queries
+from portal.programmes.queries import calls as call_queries, programmes as queries
 from portal.programmes.queries.cohort_sessions import has_session_before_start
 from portal.programmes.queries.cohorts import nothing_to_sign
 from portal.programmes.rules import calls as call_rules

@@ -8,14 +8,15 @@ from flask.typing import ResponseReturnValue
 
 from portal.models import Actor, Application, Call, Criterion, Programme
 from portal.programmes import policy
-from portal.programmes.queries import calls as call_queries
-from portal.programmes.queries import extensions as extension_queries
-from portal.programmes.queries import public as queries
+from portal.programmes.queries import (
+    calls as call_queries,
+    extensions as extension_queries,
+    public as queries,
+)
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.programmes import contact_of
 from portal.programmes.queries.questions import newest_form
-from portal.programmes.rules import calls as call_rules
-from portal.programmes.rules import terms
+from portal.programmes.rules import calls as call_rules, terms
 from portal.programmes.rules.support import support_lines
 from portal.programmes.views.blueprint import bp
 from portal.web.access import everyone, find_actor_if_known, request_time, sees

@@ -12,8 +12,7 @@ from portal.programmes.forms.questions import (
     NewQuestionForm,
     NewSectionForm,
 )
-from portal.programmes.queries import calls as call_queries
-from portal.programmes.queries import questions as queries
+from portal.programmes.queries import calls as call_queries, questions as queries
 from portal.programmes.queries.questions import NewQuestion
 from portal.programmes.rules import questions as rules
 from portal.programmes.rules.conditions import conditions

@@ -7,8 +7,7 @@ from portal.models import CallStage
 from portal.platform.paging import PageOfRows
 from portal.programmes import policy
 from portal.programmes.forms.ranking import read_places
-from portal.programmes.queries import results as queries
-from portal.programmes.queries import stages as stage_queries
+from portal.programmes.queries import results as queries, stages as stage_queries
 from portal.programmes.queries.results import CutResult
 from portal.programmes.views.blueprint import bp
 from portal.web.access import allows, current_actor

@@ -4,8 +4,7 @@ from collections.abc import Mapping, Sequence
 
 from flask import flash, redirect, url_for
 from flask.typing import ResponseReturnValue
-from flask_babel import gettext as _
-from flask_babel import ngettext
+from flask_babel import gettext as _, ngettext
 
 from portal.core.wording import list_names
 from portal.models import CallStage, ConflictOfInterest, Reviewer
@@ -13,12 +12,13 @@ from portal.platform.invitees import InvitedPerson
 from portal.platform.language import translate_sentence
 from portal.programmes import policy
 from portal.programmes.forms.reviewers import AskReviewersForm
-from portal.programmes.queries import assignment as assignment_queries
-from portal.programmes.queries import reviews as queries
-from portal.programmes.queries import stages as stage_queries
+from portal.programmes.queries import (
+    assignment as assignment_queries,
+    reviews as queries,
+    stages as stage_queries,
+)
 from portal.programmes.rules import stages as rules
-from portal.programmes.service import conflicts
-from portal.programmes.service import reviewers as service
+from portal.programmes.service import conflicts, reviewers as service
 from portal.programmes.views.blueprint import bp
 from portal.programmes.workflow import CONFLICT
 from portal.web.access import allows, current_actor, request_time
@@ -83,7 +83,7 @@ def remind_reviewers(stage: CallStage) -> ResponseReturnValue:
 @allows(policy.chooses_reviewer, on=queries.reviewer)
 def release_reviewer(reviewer: Reviewer) -> ResponseReturnValue:
     """Ask somebody to read no more."""
-    service.release(reviewer, actor=current_actor(), now=request_time())
+    service.release_reviewer(reviewer, actor=current_actor(), now=request_time())
     flash(_("Released. What was not read waits for somebody else."), "good")
     return redirect(url_for(".reviewers", id=reviewer.stage_id))
 
@@ -92,7 +92,7 @@ def release_reviewer(reviewer: Reviewer) -> ResponseReturnValue:
 @allows(policy.judges_conflict, on=queries.conflict)
 def uphold_conflict(conflict: ConflictOfInterest) -> ResponseReturnValue:
     """Keep somebody from an application."""
-    had_part = conflicts.uphold(conflict, actor=current_actor(), now=request_time())
+    had_part = conflicts.uphold_conflict(conflict, actor=current_actor(), now=request_time())
     flash(_("They see nothing of this application any more."), "good")
     if had_part:
         flash(_("The decision or the agreed score that they had a part in is taken back."), "wait")
@@ -109,7 +109,7 @@ def uphold_conflict(conflict: ConflictOfInterest) -> ResponseReturnValue:
 @allows(policy.judges_conflict, on=queries.conflict)
 def clear_conflict(conflict: ConflictOfInterest) -> ResponseReturnValue:
     """Let somebody read an application."""
-    conflicts.clear(conflict, actor=current_actor(), now=request_time())
+    conflicts.clear_conflict(conflict, actor=current_actor(), now=request_time())
     flash(_("They may read it."), "good")
     return redirect_to_reviewers(conflict)
 

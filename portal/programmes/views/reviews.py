@@ -12,8 +12,7 @@ from portal.programmes.forms.reviews import AcceptForm, ReviewForm, TieForm
 from portal.programmes.queries import reviews as queries
 from portal.programmes.queries.programmes import contact_of
 from portal.programmes.rules import reviews as rules
-from portal.programmes.service import assignment, conflicts, reviewers
-from portal.programmes.service import reviews as service
+from portal.programmes.service import assignment, conflicts, reviewers, reviews as service
 from portal.programmes.views.blueprint import bp
 from portal.web.access import allows, current_actor, request_time, signed_in
 from portal.web.files import content_of, set_file_name
@@ -51,7 +50,9 @@ def accept_reviewing(reviewer: Reviewer, form: AcceptForm) -> ResponseReturnValu
         return form.page(page, reviewer=reviewer, contact=contact, closed=closed)
     thanks = _("Thank you. We write to you when there is something to read.")
     text = _("Saved.") if reviewer.state is ReviewerState.READY else thanks
-    reviewers.accept(reviewer, form.commitment(), actor=current_actor(), now=request_time())
+    reviewers.accept_invitation(
+        reviewer, form.commitment(), actor=current_actor(), now=request_time()
+    )
     flash(text, "good")
     return redirect(url_for(".reviews"))
 
@@ -60,7 +61,7 @@ def accept_reviewing(reviewer: Reviewer, form: AcceptForm) -> ResponseReturnValu
 @allows(policy.is_invited_reviewer, on=queries.reviewer)
 def decline_reviewing(reviewer: Reviewer) -> ResponseReturnValue:
     """Say no."""
-    reviewers.decline(reviewer, actor=current_actor(), now=request_time())
+    reviewers.decline_invitation(reviewer, actor=current_actor(), now=request_time())
     flash(_("Thank you for telling us. We ask somebody else."))
     return redirect(url_for(".reviews"))
 
@@ -84,7 +85,7 @@ def ties(review: Review, form: TieForm) -> ResponseReturnValue:
         closed = rules.why_not_opened(review)
         return form.page("programmes/reviews/ties.html", review=review, closed=closed)
     tie = form.tie()
-    conflicts.answer(review, tie, actor=current_actor(), now=request_time())
+    conflicts.declare_ties(review, tie, actor=current_actor(), now=request_time())
     if tie is None and review.independent_since:
         return redirect(url_for(".review", id=review.id))
     if tie is None:

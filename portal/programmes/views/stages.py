@@ -12,11 +12,9 @@ from portal.programmes.forms.stages import (
     NewRubricForm,
     NewStageForm,
 )
-from portal.programmes.queries import calls as call_queries
-from portal.programmes.queries import stages as queries
+from portal.programmes.queries import calls as call_queries, stages as queries
 from portal.programmes.rules import stages as rules
-from portal.programmes.service import rubric as criteria
-from portal.programmes.service import stages as service
+from portal.programmes.service import rubric as criteria, stages as service
 from portal.programmes.views.blueprint import bp
 from portal.web.access import allows, current_actor, request_time
 

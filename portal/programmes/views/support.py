@@ -15,14 +15,15 @@ from portal.programmes.forms.support import (
     SignForm,
     UnusedAidForm,
 )
-from portal.programmes.queries import cohorts as queries
-from portal.programmes.queries import programmes as programme_queries
-from portal.programmes.queries import support as support_queries
+from portal.programmes.queries import (
+    cohorts as queries,
+    programmes as programme_queries,
+    support as support_queries,
+)
 from portal.programmes.queries.support import PlaceUse, UnusedAid
 from portal.programmes.rules.cohorts import without_signature
 from portal.programmes.rules.support import support_lines
-from portal.programmes.service import programmes as programme_service
-from portal.programmes.service import support as service
+from portal.programmes.service import programmes as programme_service, support as service
 from portal.programmes.views.blueprint import bp
 from portal.web.access import allows, current_actor, request_time
 from portal.web.flashes import flash_written_to
@@ -46,7 +47,9 @@ def sign_agreement(participation: Participation, form: SignForm) -> ResponseRetu
     """Show the agreement of a company that came without an application; who may, signs it."""
     if form.accepted:
         name, seen, now = form.name.data or "", form.seen_version.data, request_time()
-        if service.sign(participation, name=name, seen=seen, actor=current_actor(), now=now):
+        if service.sign_agreement(
+            participation, name=name, seen=seen, actor=current_actor(), now=now
+        ):
             flash(_("The agreement is signed."))
             return redirect(url_for(".participation", id=participation.id))
         flash(_("You cannot sign today. The place stays yours, and the team writes to you."))

@@ -6,8 +6,7 @@ from flask_babel import gettext as _
 
 from portal.core.legible import without_addresses
 from portal.models import Cluster, Job
-from portal.platform import exchange_rates as rates
-from portal.platform import mail, mail_outages
+from portal.platform import exchange_rates as rates, mail, mail_outages
 from portal.site import policy, queries, rules, service
 from portal.site.panels import alerts
 from portal.site.views.blueprint import bp
@@ -57,7 +56,7 @@ def failed_jobs() -> ResponseReturnValue:
 @allows(policy.retries_job, on=queries.failed_job)
 def retry(job: Job) -> ResponseReturnValue:
     """Have failed work tried again."""
-    service.retry(job, actor=current_actor(), now=request_time())
+    service.retry_job(job, actor=current_actor(), now=request_time())
     flash(_("The worker will try again within seconds."), "good")
     return redirect(url_for("site.failed_jobs"))
 

@@ -30,7 +30,7 @@ def mailbox() -> ResponseReturnValue:
     require_demo()
     recipient = request.args.get("to", "").strip().lower()
     shown = queries.letters(request.args.get("mark"), recipient)
-    return private(render_template("site/mailbox.html", shown=shown, recipient=recipient))
+    return forbid_caching(render_template("site/mailbox.html", shown=shown, recipient=recipient))
 
 
 def demo_letter(id: UUID, *, actor: Actor | None) -> OutgoingMail:
@@ -43,7 +43,7 @@ def demo_letter(id: UUID, *, actor: Actor | None) -> OutgoingMail:
 @sees(on=demo_letter, public=True)
 def letter(found: OutgoingMail) -> ResponseReturnValue:
     """Show a letter as text and as it would look."""
-    response = private(render_template("site/letter.html", letter=found))
+    response = forbid_caching(render_template("site/letter.html", letter=found))
     response.headers["Content-Security-Policy"] = f"{NOTHING_INLINE}; frame-src 'self'"
     return response
 
@@ -53,7 +53,7 @@ def letter(found: OutgoingMail) -> ResponseReturnValue:
 def letter_html(found: OutgoingMail) -> ResponseReturnValue:
     """Serve a letter's HTML where it can do nothing."""
     html = found.html.replace("<head>", '<head><base target="_top">', 1)
-    response = private(html)
+    response = forbid_caching(html)
     response.headers["Content-Security-Policy"] = LETTER
     return response
 
@@ -64,7 +64,7 @@ def require_demo() -> None:
         raise Missing
 
 
-def private(page: str) -> Response:
+def forbid_caching(page: str) -> Response:
     """Let nobody keep what may hold somebody's links."""
     response = make_response(page)
     response.headers["Cache-Control"] = "no-store"

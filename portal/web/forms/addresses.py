@@ -1,7 +1,6 @@
 """What every field for an e-mail address asks of it."""
 
-from flask_babel import gettext
-from flask_babel import lazy_gettext as _
+from flask_babel import gettext, lazy_gettext as _
 from wtforms import Field
 from wtforms.form import BaseForm
 from wtforms.validators import Email, Length, StopValidation

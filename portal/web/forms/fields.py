@@ -4,8 +4,7 @@ from collections.abc import Callable, Sequence
 from typing import Any
 from uuid import UUID
 
-from flask_babel import LazyString, gettext
-from flask_babel import lazy_gettext as _
+from flask_babel import LazyString, gettext, lazy_gettext as _
 from markupsafe import Markup
 from uuid_utils.compat import uuid7
 from wtforms import Field, HiddenField, IntegerField, StringField, TextAreaField

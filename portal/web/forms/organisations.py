@@ -1,7 +1,6 @@
 """The field by which staff and those who lead a body name an organisation."""
 
-from flask_babel import gettext, ngettext
-from flask_babel import lazy_gettext as _
+from flask_babel import gettext, lazy_gettext as _, ngettext
 from wtforms.validators import InputRequired, Optional, ValidationError
 
 from portal.models import Organisation

@@ -2,8 +2,7 @@
 
 from typing import ClassVar
 
-from flask_babel import gettext
-from flask_babel import lazy_gettext as _
+from flask_babel import gettext, lazy_gettext as _
 
 from portal.core.wording import Bilingual
 from portal.platform import language

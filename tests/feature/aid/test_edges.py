@@ -142,7 +142,7 @@ def test_the_team_is_reminded_of_the_register_just_a_week_before(app, session, m
     session.add_all([soon, later])
     session.commit()
     with app.app_context(), transaction():
-        ledger.remind(now=NOW)
+        ledger.remind_of_register(now=NOW)
     session.rollback()
     assert session.scalars(select(Reminder.subject_id)).all() == [soon.id]
 

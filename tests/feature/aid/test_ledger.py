@@ -57,7 +57,7 @@ def granted(company, scheme, number, *, about, staff, now=NOW):
     with transaction():
         rows = [db.session.get_one(type(row), row.id) for row in (company, scheme, about)]
         words = AidWords(scheme=rows[1], purpose="A place in the accelerator")
-        entry = ledger.grant(
+        entry = ledger.grant_aid(
             rows[0], euros(number), words, about=rows[2], actor=actor(staff), now=now
         )
         return entry.id
@@ -194,7 +194,7 @@ def test_an_open_offer_holds_its_room_for_itself(app, session, make, company, sc
             granted(company, scheme, 300_001, about=another, staff=staff)
         granted(company, scheme, 200_000, about=mine, staff=staff)
         with transaction():
-            ledger.release(db.session.get_one(type(mine), mine.id))
+            ledger.release_room(db.session.get_one(type(mine), mine.id))
         granted(company, scheme, 100_000, about=another, staff=staff)
     assert session.scalars(select(AidHold)).all() == []
 

@@ -5,8 +5,7 @@ from datetime import UTC, date, datetime, timedelta
 from itertools import count
 
 from dateutil.relativedelta import relativedelta
-from hypothesis import HealthCheck, Phase, given, settings
-from hypothesis import strategies as st
+from hypothesis import HealthCheck, Phase, given, settings, strategies as st
 
 from portal.aid.queries import ledger as queries
 from portal.aid.service import ledger, undertakings
@@ -107,7 +106,7 @@ class Office:
     def give(self, number, value, about):
         company = self.companies[number]
         entry = self.tried(
-            lambda: ledger.grant(company, value, self.words, about=about or company, **self.by),
+            lambda: ledger.grant_aid(company, value, self.words, about=about or company, **self.by),
             number, value, but=about,
         )  # fmt: skip
         if entry:
@@ -124,7 +123,9 @@ class Office:
     def declare(self, step, day):
         value, on = self.wanted(step, day), day - timedelta(days=step.days)
         company = self.companies[step.company]
-        entry = ledger.enter(company, value, self.words, granted_on=on, declared=True, **self.by)
+        entry = ledger.enter_earlier_aid(
+            company, value, self.words, granted_on=on, declared=True, **self.by
+        )
         self.written(entry, step.company, on, value.cents)
 
     def offer(self, step, day):
@@ -144,7 +145,7 @@ class Office:
 
     def decline(self, _step, _day):
         for place in list(self.paper.offers)[:1]:
-            ledger.release(place)
+            ledger.release_room(place)
             del self.paper.offers[place]
 
     def take_back(self, step, _day):

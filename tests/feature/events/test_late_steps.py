@@ -42,7 +42,7 @@ def test_nobody_is_told_to_register_again_after_the_event(app, session, make, at
     session.commit()
     at(event.ends_at + timedelta(hours=1))
     with app.test_request_context():
-        jobs.expire()
+        jobs.expire_offers()
     session.rollback()
     assert (delegate.state, session.scalars(select(OutgoingMail)).all()) == ("expired", [])
 

@@ -42,7 +42,7 @@ def test_a_registration_that_closes_earlier_is_reminded_of_again(
         browser.fill("events.edit_event", terms, slug=delegate.event.slug)
         session.commit()
         with app.app_context():
-            jobs.remind()
+            jobs.send_reminders()
         assert len(texts(session, coordinator.email)) == number
     assert session.scalar(select(Reminder.sent_at).filter_by(subject_id=other.id)) == told_at
 

@@ -31,7 +31,7 @@ def offered(app, session, make):
     first, anna, bo = actions.register(
         make.ticket(event, 1), "Ola Vik", "Anna Ås", "Bo Berg", by=boss, organisation=company
     )
-    actions(delegates.withdraw, first, by=boss)
+    actions(delegates.withdraw_delegate, first, by=boss)
     assert actions.states(anna, bo) == ["offered", "waitlisted"]
     return actions, anna, bo
 

@@ -4,8 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from portal.events.service import delegates, waiting_list
-from portal.events.service import events as service
+from portal.events.service import delegates, events as service, waiting_list
 from tests.support.places import EventActions
 
 NOW = datetime(2027, 6, 1, 9, tzinfo=UTC)
@@ -38,7 +37,7 @@ def test_who_leaves_the_waiting_list_gave_no_place_back(browser, make, fair, act
     boss = make.colleague(company := make.Organisation(), "representative")
     waits = make.delegate(make.ticket(fair, 0), "waitlisted", organisation=company)
     browser.sign_in(boss, now=NOW)
-    actions(delegates.withdraw, waits, by=boss)
+    actions(delegates.withdraw_delegate, waits, by=boss)
     assert lead(browser, waits) == "Registration withdrawn It was withdrawn, and holds no place."
 
 
@@ -56,11 +55,11 @@ def test_staff_choose_until_when_free_places_are_offered(browser, session, make,
     browser.fill("events.edit_event", given, slug="fair")
     assert "in this order until Monday 28 June 2027 at 12:00" in lead(browser, waits)
     at(NOW + timedelta(days=20))  # registration is closed
-    actions(delegates.withdraw, goes, by=boss)
+    actions(delegates.withdraw_delegate, goes, by=boss)
     assert actions.states(waits) == ["offered"]
     at(NOW + timedelta(days=28))
     browser.sign_in(staff, now=NOW + timedelta(days=28))
-    actions(delegates.withdraw, waits, by=boss)
+    actions(delegates.withdraw_delegate, waits, by=boss)
     late = make.delegate(ticket, "waitlisted", organisation=company)
     actions.run_as_system(waiting_list.offer_free_places, fair, now=NOW + timedelta(days=28))
     assert actions.states(late) == ["waitlisted"]

@@ -168,7 +168,7 @@ def test_an_offer_to_somebody_who_left_can_be_accepted_for_a_colleague(app, brow
     make.Affiliation(person=boss, organisation=make.Organisation())
     ticket = make.ticket(make.Event(open_to_all=True), 1)
     first, waiting = act.register(ticket, "Ola Vik", kari, by=boss, organisation=firm)
-    act(delegates.withdraw, first, by=boss)
+    act(delegates.withdraw_delegate, first, by=boss)
     role = session.scalar(select(Affiliation).filter_by(person_id=kari.id))
     browser.sign_in(boss)
     browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)

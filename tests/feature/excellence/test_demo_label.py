@@ -10,8 +10,7 @@ from bs4 import BeautifulSoup
 from sqlalchemy import select
 
 from portal.core import clock
-from portal.excellence.assessments.queries import assessments as queries
-from portal.excellence.assessments.queries import certificates, packs
+from portal.excellence.assessments.queries import assessments as queries, certificates, packs
 from portal.excellence.indicators.queries.records import documented_codes
 from portal.extensions import db
 from portal.models import (

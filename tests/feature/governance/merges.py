@@ -27,8 +27,8 @@ def merge_rows(app, session, make, model, survivor, duplicate):
     with app.app_context(), transaction():
         one, two = (actor_of(db.session.get_one(Person, id), now=now) for id in staff_ids)
         pair = [db.session.get_one(model, id) for id in ids]
-        row = service.propose(*pair, "Twice.", actor=one, now=now)
-        service.approve(row, actor=two, now=now)
+        row = service.propose_merge(*pair, "Twice.", actor=one, now=now)
+        service.approve_merge(row, actor=two, now=now)
         clashes = row.counted["clashes"]
     with app.test_request_context():
         assert len(sentences(clashes)) == len(clashes)

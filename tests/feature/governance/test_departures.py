@@ -39,8 +39,8 @@ def test_a_merge_hands_no_seat_on(session, make, app):
     one, two = (actor_of(db.session.get_one(Person, p.id), now=days(0)) for p in staff)
     with transaction():
         pair = [db.session.get_one(Person, id) for id in (other.id, seat.person_id)]
-        row = merges.propose(*pair, "Twice.", actor=one, now=days(0))
-        merges.approve(row, actor=two, now=days(0))
+        row = merges.propose_merge(*pair, "Twice.", actor=one, now=days(0))
+        merges.approve_merge(row, actor=two, now=days(0))
     assert reload_seat(session, seat).awaits_successor
     assert request.state is RequestState.WITHDRAWN
     assert session.scalars(select(BodySeat).filter_by(person_id=other.id)).all() == []
@@ -50,7 +50,7 @@ def test_who_is_erased_leaves_a_seat_and_no_name(session, make, app):
     seat = make.BodySeat(person__name="Kari Nes")
     session.commit()
     with transaction():
-        erasure.wipe(db.session.get_one(Person, seat.person_id), actor=PORTAL, now=days(0))
+        erasure.wipe_identity(db.session.get_one(Person, seat.person_id), actor=PORTAL, now=days(0))
     assert reload_seat(session, seat).awaits_successor
     assert reload_seat(session, seat).person.name == "Former member"
 
@@ -139,7 +139,7 @@ def test_whose_seat_has_ended_is_not_reminded_of_what_the_body_is_asked(session,
             consultation=asked, organisation=None, person=seat.person, invited_at=days(-9)
         )
     session.commit()
-    strategy_jobs.remind()
+    strategy_jobs.remind_respondents()
     session.commit()
     assert session.scalars(select(OutgoingMail.person_id)).all() == [stays.person_id]
 

@@ -45,7 +45,7 @@ def test_the_unused_voice_of_a_company_ends_with_its_seat(
     question = make.ConsultationQuestion(consultation=asked)
     session.commit()
     with app.app_context():
-        jobs.invite()
+        jobs.invite_respondents()
     office.send("governance.end_seat", id=gone.id)
     voices = {row.person_id: row for row in session.scalars(select(ConsultationResponse))}
     browser.sign_in(gone.person)
@@ -86,7 +86,7 @@ def test_a_seat_that_waits_for_a_successor_keeps_its_whole_voice(app, browser, s
     question = make.ConsultationQuestion(consultation=asked)
     session.commit()
     with app.app_context():
-        jobs.invite()
+        jobs.invite_respondents()
     voice = session.scalars(select(ConsultationResponse)).one()
     voice.invited_at = days(-10)
     role = session.scalar(select(Affiliation).filter_by(person_id=holder.id))
@@ -98,7 +98,7 @@ def test_a_seat_that_waits_for_a_successor_keeps_its_whole_voice(app, browser, s
         before = len(mails(session))
         session.commit()
         with app.app_context():
-            jobs.remind()
+            jobs.remind_respondents()
         assert len(mails(session)) == before + 1
         return
     answer = {f"answer_{question.id.hex}": "Too soon.", "edited_version": voice.version}

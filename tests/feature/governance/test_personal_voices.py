@@ -41,7 +41,7 @@ def test_a_voice_in_person_ends_with_the_seat_unless_it_was_sent(browser, make, 
     assert "Tell us what you think" not in browser.get("site.desk").text
 
 
-@pytest.mark.parametrize("write", [responses.invite, responses.remind])
+@pytest.mark.parametrize("write", [responses.invite_respondent, responses.remind_respondents])
 def test_who_has_two_voices_reads_in_each_letter_which_one_it_is_about(app, session, make, write):
     firm = make.voting_member(display_name="Nordlys")
     seat = make.BodySeat(person=make.colleague(firm))

@@ -3,8 +3,7 @@
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from hypothesis import example, given, settings
-from hypothesis import strategies as st
+from hypothesis import example, given, settings, strategies as st
 from sqlalchemy import select
 
 from portal.core.errors import Refused
@@ -66,7 +65,7 @@ class Story:
 
     def belong(self, n, m):
         person, firm = self.row(Person, "people", n), self.row(Organisation, "firms", m)
-        affiliations.affiliate(person, firm, role=AffiliationRole.MEMBER, **self.by)
+        affiliations.affiliate_person(person, firm, role=AffiliationRole.MEMBER, **self.by)
 
     def leave(self, n, m):
         of = {"person_id": self.world["people"][n], "organisation_id": self.world["firms"][m]}
@@ -78,7 +77,7 @@ class Story:
         organisation_id = None if firm is None else self.world["firms"][firm]
         terms = SeatTerms(organisation_id=organisation_id, days=SeatPeriod(last=last))
         invited = InvitedPerson(email=self.row(Person, "people", n).email)
-        seats.appoint(self.row(Body, "bodies", m), invited, terms, **self.by)
+        seats.appoint_holder(self.row(Body, "bodies", m), invited, terms, **self.by)
 
     def seat(self, n, m):
         of = {"person_id": self.world["people"][n], "body_id": self.world["bodies"][m]}

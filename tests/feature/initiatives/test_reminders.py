@@ -5,7 +5,7 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 from sqlalchemy import delete, select
 
-from portal.initiatives.jobs import remind
+from portal.initiatives.jobs import send_reminders
 from portal.models import HelpState, InitiativeRole, OutgoingMail
 
 NOW = datetime(2026, 4, 30, 10, tzinfo=UTC)
@@ -21,8 +21,8 @@ def written(app, session, at):
         session.commit()
         at(NOW + (day - TODAY))
         with app.app_context():
-            remind()
-            remind()
+            send_reminders()
+            send_reminders()
         letters = session.execute(select(OutgoingMail.recipient, OutgoingMail.subject)).all()
         session.execute(delete(OutgoingMail))
         return sorted(tuple(letter) for letter in letters)

@@ -4,8 +4,7 @@ from datetime import UTC, datetime, timedelta
 from threading import Barrier, Thread
 
 import pytest
-from hypothesis import HealthCheck, given, settings
-from hypothesis import strategies as st
+from hypothesis import HealthCheck, given, settings, strategies as st
 from sqlalchemy import select
 
 from portal.core.errors import Refused
@@ -69,7 +68,7 @@ def step(person_id, organisation_id, *, role, now):
         elif row is None or row.role is not role:
             person = db.session.get(Person, person_id)
             organisation = db.session.get(Organisation, organisation_id)
-            affiliations.affiliate(person, organisation, role=role, actor=actor, now=now)
+            affiliations.affiliate_person(person, organisation, role=role, actor=actor, now=now)
         assert len(db.session.scalars(live).all()) == (1 if role else 0)
         return role
 

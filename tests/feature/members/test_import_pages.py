@@ -298,11 +298,11 @@ def test_what_lists_hold_of_people_is_kept_for_a_month(app, browser, session, wo
     done = written(browser, session, work, csv(HEADINGS, FJORD))
     checked(browser, session, work, csv(HEADINGS, SKOG))
     with app.app_context():
-        service.forget(now=days(29))
+        service.clear_old_imports(now=days(29))
         db.session.commit()
     assert count(session, ImportRow) == 4
     with app.app_context():
-        service.forget(now=days(31))
+        service.clear_old_imports(now=days(31))
         db.session.commit()
     assert count(session, ImportRow) == 0
     assert newest(session).state == "discarded"

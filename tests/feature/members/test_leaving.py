@@ -151,7 +151,7 @@ def test_the_company_hears_that_it_is_the_turn_of_who_has_left(
 ):
     delegate = given_up("waitlisted")
     with app.app_context():
-        jobs.promote()
+        jobs.offer_free_places()
     session.rollback()
     texts = session.scalars(select(OutgoingMail.text).filter_by(recipient=boss.email))
     assert sum("Accept it and give it to a colleague" in " ".join(t.split()) for t in texts) == 1
@@ -197,7 +197,7 @@ def test_they_are_not_reminded_of_a_place_that_is_theirs_no_more(app, session, g
     at(given_up().event.starts_at - timedelta(days=2))
     session.commit()
     with app.app_context():
-        jobs.remind()
+        jobs.send_reminders()
     session.commit()
     assert not session.scalar(select(OutgoingMail).where(OutgoingMail.subject.startswith("On ")))
 

@@ -93,7 +93,7 @@ def test_what_it_did_goes_along_but_for_what_the_other_has(app, session, make, m
     registration = session.get(Registration, delegate.registration_id)
     assert registration.organisation_id == kept.id
     with app.app_context(), transaction(writing=False):
-        assert checks.audit(now=days(0)) == []
+        assert checks.check_places(now=days(0)) == []
 
 
 def test_of_two_memberships_the_kept_ones_goes_on(session, make, merged):

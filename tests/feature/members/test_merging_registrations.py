@@ -54,7 +54,7 @@ def booked(session):
 
 def findings(app):
     with app.app_context(), transaction(writing=False):
-        return checks.audit(now=days(0))
+        return checks.check_places(now=days(0))
 
 
 def test_it_becomes_one_registration_with_all_of_their_people(app, session, both, merged):

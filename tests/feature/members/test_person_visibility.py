@@ -1,8 +1,7 @@
 """What is shown of people: the same on every page, to every kind of visitor."""
 
 import pytest
-from hypothesis import HealthCheck, given, settings
-from hypothesis import strategies as st
+from hypothesis import HealthCheck, given, settings, strategies as st
 
 from portal.models import PersonState, PersonVisibility, Reach
 

@@ -347,7 +347,7 @@ def test_a_line_of_the_audit_about_two_who_are_erased_names_neither(app, session
         now, about = clock.now(), audit.AuditContext(note="Bo Blocked asked for it.")
         audit.record(MemberAction.BLOCKED, bo, actor=actor_of(ada, now=now), now=now, about=about)
         for person in [ada, bo][::order]:
-            erasure.wipe(person, actor=PORTAL, now=now)
+            erasure.wipe_identity(person, actor=PORTAL, now=now)
     assert session.execute(select(AuditEvent.actor_name, AuditEvent.note)).all() == [("", "")]
 
 
@@ -434,7 +434,7 @@ def test_a_norwegian_name_is_erased_in_small_letters_and_in_capitals(app, sessio
     session.add(Job(name="x", arguments={"text": typed}, run_at=LONG_AGO, done_at=LONG_AGO))
     session.commit()
     with app.app_context(), transaction():
-        erasure.wipe(db.session.get_one(Person, id), actor=PORTAL, now=clock.now())
+        erasure.wipe_identity(db.session.get_one(Person, id), actor=PORTAL, now=clock.now())
     assert session.scalars(select(AuditEvent.note).filter_by(action="x")).all() == [""]
     assert session.scalars(select(Job.arguments).filter_by(name="x")).all() == []
 

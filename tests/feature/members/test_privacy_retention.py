@@ -8,8 +8,7 @@ from sqlalchemy import func, select
 
 from portal.core import clock
 from portal.members.privacy import retention_runs
-from portal.members.privacy.retention import batches
-from portal.members.privacy.retention import rules as rules_retention
+from portal.members.privacy.retention import batches, rules as rules_retention
 from portal.models import (
     ContactNote,
     EmailAddress,

@@ -48,7 +48,7 @@ def test_the_next_try_waits_until_the_window_is_over(app, browser, at, counted):
     at(NOON)
     browser.get("members.sign_in")
     with app.app_context():
-        key = throttle.item(f"{most} per {WINDOW[seconds]}").key_for(*names)
+        key = throttle.parse_limit(f"{most} per {WINDOW[seconds]}").key_for(*names)
         throttle.Table().incr(key, seconds, amount=most - 1)
     browser.send(endpoint, answers, expect={302, 422})
     browser.send(endpoint, answers, expect=429)
@@ -61,7 +61,7 @@ def test_a_room_full_of_people_signs_in_from_one_network(app, session, holder):
     people = [holder(email=f"p{number}@example.org") for number in range(4)]
     session.commit()
     with app.app_context():  # as many were wrong as may be but one
-        key = throttle.item("100 per 5 minutes").key_for("sign-in-from", HERE)
+        key = throttle.parse_limit("100 per 5 minutes").key_for("sign-in-from", HERE)
         throttle.Table().incr(key, 300, amount=99)
     for person in people:
         answers = {"email": person.email, "password": PASSWORD}
@@ -75,7 +75,7 @@ def test_a_room_full_of_people_signs_in_from_one_network(app, session, holder):
 
 def test_and_opens_accounts_from_there(app, session, letters):
     with app.app_context():
-        key = throttle.item("100 per 1 hour").key_for("sign-up-from", HERE)
+        key = throttle.parse_limit("100 per 1 hour").key_for("sign-up-from", HERE)
         throttle.Table().incr(key, 3600, amount=99)
     for number in range(3):
         browser, email = Browser(app, session), f"new{number}@example.org"

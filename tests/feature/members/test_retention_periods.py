@@ -2,7 +2,7 @@
 
 import pytest
 
-from portal.cli.retention import report
+from portal.cli.retention import report_cleared
 from portal.core import clock
 from portal.models import (
     AuditEvent,
@@ -149,5 +149,5 @@ def test_the_command_says_that_its_clearing_was_stopped(app, browser, session, c
     work_off(app)
     session.refresh(counted)
     with app.app_context():
-        report(counted.tallies)
+        report_cleared(counted.tallies)
     assert "Stopped: the periods were changed." in capsys.readouterr().out

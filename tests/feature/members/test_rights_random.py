@@ -6,8 +6,7 @@ Only a role that is given, let in to or handed over makes anybody more than they
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from hypothesis import HealthCheck, example, given, settings
-from hypothesis import strategies as st
+from hypothesis import HealthCheck, example, given, settings, strategies as st
 from sqlalchemy import select
 
 from portal.core.errors import Mistake, Refused
@@ -138,7 +137,7 @@ class Story:
     def grant(self, n, m, role):
         self.gone(self.person(n), self.firm(m))
         given = {"role": role, "actor": self.staff(), "now": self.now}
-        affiliations.affiliate(self.person(n), self.firm(m), **given)
+        affiliations.affiliate_person(self.person(n), self.firm(m), **given)
 
     def end(self, n, m):
         if row := self.live(n, m):
@@ -149,7 +148,7 @@ class Story:
         self.gone(self.firm(m))
         if self.actor(n).administers(self.world["firms"][m]):
             wish = invitations.Invitee(email=f"new{n}{m}@example.org", role=AffiliationRole.MEMBER)
-            invitations.invite(self.firm(m), wish, actor=self.actor(n), now=self.now)
+            invitations.invite_person(self.firm(m), wish, actor=self.actor(n), now=self.now)
 
     def ask(self, n, m):
         self.gone(self.person(n), self.firm(m))
@@ -196,8 +195,8 @@ class Story:
         self.merge(self.firm(n), self.firm(m))
 
     def merge(self, kept, lost):
-        row = service.propose(kept, lost, "So.", actor=self.staff(0), now=self.now)
-        service.approve(row, actor=self.staff(1), now=self.now)
+        row = service.propose_merge(kept, lost, "So.", actor=self.staff(0), now=self.now)
+        service.approve_merge(row, actor=self.staff(1), now=self.now)
 
     def ranks(self):
         """Return what everybody is everywhere, as the guard reads it."""

@@ -80,7 +80,9 @@ def test_no_way_leads_past_the_last_place(app, browser, session, make, small):
         there = [db.session.get_one(type(row), row.id) for row in (staff, third, small)]
         actor = actor_of(there[0], now=NOW)
         with pytest.raises(Refused):
-            affiliations.affiliate(*there[1:], role=AffiliationRole.MEMBER, actor=actor, now=NOW)
+            affiliations.affiliate_person(
+                *there[1:], role=AffiliationRole.MEMBER, actor=actor, now=NOW
+            )
     browser.sign_in(boss)
     mine = session.scalar(select(Affiliation).where(Affiliation.person_id == second.id))
     browser.send("members.change_role", {"role": "representative"}, id=mine.id, **where)

@@ -172,7 +172,7 @@ def test_an_unknown_address_is_counted_like_a_known_one(browser):
 
 def test_one_network_does_not_try_many_accounts(app, browser):
     with app.app_context():  # as many were wrong as may be but one
-        key = throttle.item("100 per 5 minutes").key_for("sign-in-from", "127.0.0.1")
+        key = throttle.parse_limit("100 per 5 minutes").key_for("sign-in-from", "127.0.0.1")
         throttle.Table().incr(key, 300, amount=99)
     answers = {"email": "p@example.org", "password": "the same for all"}
     browser.send("members.sign_in", answers, expect=422)

@@ -1,8 +1,7 @@
 """A question whose answer is a list of rows: written without script, sent, read and exported."""
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
+from hypothesis import given, settings, strategies as st
 
 from portal.models import Question, QuestionKind
 from portal.programmes.rules import answer_values
@@ -66,8 +65,8 @@ def test_rows_that_were_sent_are_a_table_and_a_line_in_exports(browser, make, dr
 @given(st.lists(st.text(max_size=5), max_size=12))
 def test_what_is_kept_is_read_again_as_it_is(typed):
     question = Question(kind=QuestionKind.ROWS, options=COLUMNS)
-    rows = answer_values.read(question, typed)
-    assert answer_values.read(question, answer_values.cells(question, rows or ())) == rows
+    rows = answer_values.read_answer(question, typed)
+    assert answer_values.read_answer(question, answer_values.cells(question, rows or ())) == rows
 
 
 def test_a_correction_of_rows_shows_what_differs(browser, draft):

@@ -331,7 +331,7 @@ def test_the_page_says_how_far_the_worker_has_come(
 
         return look_and_go_on
 
-    for name in ("make_step", "finish"):
+    for name in ("make_step", "finish_report"):
         monkeypatch.setattr(service, name, watched(getattr(service, name)))
     session.rollback()
     with app.app_context():

@@ -246,7 +246,7 @@ def test_more_time_opens_no_draft_that_was_cleared(app, session, draft, team):
     assert clear(app) == 1
     more = {"until": days(5), "reason": "They ask again.", "by": team}
     EventActions(app, session)(
-        lambda call, **given: extensions.extend(call, reload(draft.organisation), **given),
+        lambda call, **given: extensions.extend_deadline(call, reload(draft.organisation), **given),
         draft.call,
         **more,
     )

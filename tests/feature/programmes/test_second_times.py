@@ -8,8 +8,7 @@ from sqlalchemy import select
 from portal.core import clock
 from portal.models import AidEntry, AidHold, CohortState, ExchangeRate, MilestoneState
 from tests.factories import days
-from tests.feature.programmes.report_data import at as in_2025
-from tests.feature.programmes.report_data import made
+from tests.feature.programmes.report_data import at as in_2025, made
 
 DESK = {"kind": "desk", "quantity": 10, "worth": 1_150_00, "price": 0, "scheme": "small"}
 

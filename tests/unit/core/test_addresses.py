@@ -1,8 +1,7 @@
 """E-mail addresses are found in what people copy."""
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
+from hypothesis import given, settings, strategies as st
 
 from portal.core.addresses import email_address, name_beside
 

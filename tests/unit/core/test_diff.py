@@ -1,7 +1,6 @@
 """Two versions of a text beside each other: nothing is lost on the way."""
 
-from hypothesis import given
-from hypothesis import strategies as some
+from hypothesis import given, strategies as some
 
 from portal.core.diff import compare
 

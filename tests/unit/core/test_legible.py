@@ -1,8 +1,7 @@
 """Text as people type and paste it, and text that machines write of people."""
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
+from hypothesis import given, settings, strategies as st
 
 from portal.core.legible import legible, without_addresses
 

@@ -99,7 +99,7 @@ def test_of_an_offer_is_reminded_in_its_last_day_and_not_on_its_heels():
 )
 def test_value_added_tax_is_rounded_half_up_to_a_hundredth(price, code, vat):
     assert rules.vat_of(price, code) == vat
-    assert rules.gross(price, code) == price + vat
+    assert rules.gross_price(price, code) == price + vat
 
 
 def test_dates_are_in_order():

@@ -10,8 +10,7 @@ from portal.core.errors import NotAllowed, Refused
 from portal.events.checks import LAWFUL_STEPS
 from portal.events.workflow import DELEGATE, EVENT
 from portal.models import DelegateState, EventState
-from tests.unit.events.people import DELEGATE as PERSON
-from tests.unit.events.people import OURS, PEOPLE
+from tests.unit.events.people import DELEGATE as PERSON, OURS, PEOPLE
 
 NOW = datetime(2026, 9, 11, 9, tzinfo=UTC)
 HOUR = timedelta(hours=1)

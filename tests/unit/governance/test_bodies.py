@@ -7,8 +7,7 @@ from types import SimpleNamespace as Thing
 from uuid import UUID
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
+from hypothesis import given, settings, strategies as st
 
 from portal.core.errors import NotAllowed, Refused
 from portal.governance.bodies import policy, rules

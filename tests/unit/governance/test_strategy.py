@@ -4,8 +4,7 @@ from datetime import UTC, date, datetime
 from uuid import UUID
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
+from hypothesis import given, settings, strategies as st
 
 from portal.governance.strategy import policy, rules
 from portal.governance.strategy.workflow import CONSULTATION, STRATEGY

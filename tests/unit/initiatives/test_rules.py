@@ -4,8 +4,7 @@ from types import SimpleNamespace as Thing
 from uuid import UUID
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as some
+from hypothesis import given, settings, strategies as some
 
 from portal.initiatives import rules
 from portal.models import HelpAudience, InitiativeState

@@ -3,8 +3,7 @@
 import csv
 from io import StringIO
 
-from hypothesis import given, settings
-from hypothesis import strategies as st
+from hypothesis import given, settings, strategies as st
 
 from portal.members.imports.reader.layout import read_table
 from portal.web.exports import as_csv, as_xlsx

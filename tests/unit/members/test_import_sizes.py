@@ -1,8 +1,7 @@
 """Sizes are read by their whole column: one meaning holds for all its cells."""
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
+from hypothesis import given, settings, strategies as st
 
 from portal.core.errors import Refused
 from portal.members.imports.reader.sizes import find_meaning, read_size

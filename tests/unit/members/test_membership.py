@@ -6,8 +6,7 @@ from types import SimpleNamespace as Thing
 import pytest
 
 from portal.members.organisations.rules.memberships import status, wrong_period, wrong_suspension
-from portal.models import EndReason as Why
-from portal.models import MembershipStatus as Is
+from portal.models import EndReason as Why, MembershipStatus as Is
 
 
 def member(**answers):

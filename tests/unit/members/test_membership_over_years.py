@@ -4,8 +4,7 @@ from datetime import date, timedelta
 from types import SimpleNamespace as Thing
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as some
+from hypothesis import given, strategies as some
 
 from portal.core.dates import months_after
 from portal.members.organisations.rules.memberships import (
@@ -15,8 +14,7 @@ from portal.members.organisations.rules.memberships import (
     resignation_takes_effect,
     status,
 )
-from portal.models import EndReason, MembershipYear, ResignationTakes
-from portal.models import MembershipStatus as Is
+from portal.models import EndReason, MembershipStatus as Is, MembershipYear, ResignationTakes
 
 FIRST = date(2024, 1, 1)
 #: The order in which a membership passes through its statuses when nothing is done to it.

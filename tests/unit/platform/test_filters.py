@@ -1,7 +1,6 @@
 """Filters that the portal writes into an address, it reads back the same."""
 
-from hypothesis import example, given, settings
-from hypothesis import strategies as st
+from hypothesis import example, given, settings, strategies as st
 
 from portal.events.queries.delegates import DelegateFilter
 from portal.models import ApplicationState, DelegateState

@@ -1,7 +1,6 @@
 """Amounts as the portal writes them are read back as the same amounts."""
 
-from hypothesis import given, settings
-from hypothesis import strategies as st
+from hypothesis import given, settings, strategies as st
 
 from portal.platform import language, money
 

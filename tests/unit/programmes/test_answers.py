@@ -6,9 +6,11 @@ from types import SimpleNamespace
 import pytest
 
 from portal.models import ApplicationState, Question, QuestionKind
-from portal.programmes.rules import answer_values
-from portal.programmes.rules import answers as answer_rules
-from portal.programmes.rules import applications as application_rules
+from portal.programmes.rules import (
+    answer_values,
+    answers as answer_rules,
+    applications as application_rules,
+)
 
 CHOICES = [{"code": "no", "en": "Norway", "nb": "Norge"}, {"code": "eu", "en": "EU", "nb": "EU"}]
 
@@ -42,14 +44,14 @@ def make_question(kind: str, **more) -> Question:
     ],
 )
 def test_numbers_are_understood_as_people_write_them(typed, kept):
-    value = answer_values.read(make_question("number"), typed)
+    value = answer_values.read_answer(make_question("number"), typed)
     assert value == kept
     assert answer_rules.format_error(make_question("number"), value) is None
 
 
 def test_money_has_no_thousandths():
     """What would be asked about another number can only be thousands."""
-    value = answer_values.read(make_question("number", unit="NOK"), "14.900")
+    value = answer_values.read_answer(make_question("number", unit="NOK"), "14.900")
     assert value == "14900"
     assert answer_rules.format_error(make_question("number", unit="NOK"), value) is None
 
@@ -72,10 +74,14 @@ def test_a_choice_that_is_gone_is_no_answer(kind, gone):
 @pytest.mark.parametrize("question", [{"kind": "amount"}, {"kind": "number"}])
 def test_money_of_another_currency_is_not_taken_for_ours(question):
     euro = make_question(**question, unit="EUR")
-    assert answer_values.read(euro, "€ 5 000") == answer_values.read(euro, "5000 EUR") == "5000"
+    assert (
+        answer_values.read_answer(euro, "€ 5 000")
+        == answer_values.read_answer(euro, "5000 EUR")
+        == "5000"
+    )
     others = ("NOK", "$5000"), ("NOK", "5000 dollar"), ("EUR", "5000 CZK")
     for currency, typed in (("EUR", "5000 kr"), ("NOK", "5000 €"), *others):
-        kept = answer_values.read(make_question(**question, unit=currency), typed)
+        kept = answer_values.read_answer(make_question(**question, unit=currency), typed)
         reason = answer_rules.format_error(make_question(**question, unit=currency), kept)
         assert reason.text == "Write the amount in %(currency)s. You wrote “%(typed)s”."
         assert reason.values == {"currency": currency, "typed": typed}
@@ -86,7 +92,7 @@ def test_money_of_another_currency_is_not_taken_for_ours(question):
     ["ca 1,2 mill", "1,200", "1.200", "1e6", "NaN", "inf", "--5", "1,2,3", "٣", "9" * 16, "0x10"],
 )
 def test_what_may_be_meant_otherwise_is_asked_again_and_quoted(typed):
-    value = answer_values.read(make_question("number"), typed)
+    value = answer_values.read_answer(make_question("number"), typed)
     reason = answer_rules.format_error(make_question("number"), value)
     assert reason.text == "Write a number, such as 1 200 000. You wrote “%(typed)s”."
     assert reason.values == {"typed": typed}
@@ -106,7 +112,7 @@ def test_what_may_be_meant_otherwise_is_asked_again_and_quoted(typed):
     ],
 )
 def test_days_are_days_of_the_calendar(typed, kept, fine):
-    value = answer_values.read(make_question("date"), typed)
+    value = answer_values.read_answer(make_question("date"), typed)
     assert value == kept
     assert (answer_rules.format_error(make_question("date"), value) is None) is fine
 
@@ -129,7 +135,7 @@ def test_days_are_days_of_the_calendar(typed, kept, fine):
     ],
 )
 def test_links_lead_to_pages_on_the_web(typed, kept, fine):
-    value = answer_values.read(make_question("link"), typed)
+    value = answer_values.read_answer(make_question("link"), typed)
     assert value == kept
     assert (answer_rules.format_error(make_question("link"), value) is None) is fine
 
@@ -150,7 +156,7 @@ def test_links_lead_to_pages_on_the_web(typed, kept, fine):
     ],
 )
 def test_addresses_and_amounts_are_read_as_people_write_them(kind, typed, kept, fine):
-    value = answer_values.read(make_question(kind), typed)
+    value = answer_values.read_answer(make_question(kind), typed)
     assert value == kept
     assert (answer_rules.format_error(make_question(kind), value) is None) is fine
 
@@ -161,22 +167,22 @@ def test_addresses_and_amounts_are_read_as_people_write_them(kind, typed, kept, 
 )
 @pytest.mark.parametrize("typed", ["", "   ", None, [], "\x00"])
 def test_nothing_is_no_answer(kind, typed):
-    assert answer_values.read(make_question(kind, options=CHOICES), typed) is None
+    assert answer_values.read_answer(make_question(kind, options=CHOICES), typed) is None
 
 
 def test_texts_keep_their_paragraphs_and_lines_do_not():
-    assert answer_values.read(make_question("long"), " One.\r\n\r\nTwo.  ") == "One.\n\nTwo."
-    assert answer_values.read(make_question("short"), " One.\r\n Two.  ") == "One. Two."
+    assert answer_values.read_answer(make_question("long"), " One.\r\n\r\nTwo.  ") == "One.\n\nTwo."
+    assert answer_values.read_answer(make_question("short"), " One.\r\n Two.  ") == "One. Two."
 
 
 def test_choices_are_kept_once_in_the_order_of_the_question():
     question = make_question("multiple", options=CHOICES)
-    assert answer_values.read(question, ["eu", "no", "eu"]) == ["no", "eu"]
-    assert answer_values.read(question, []) is None
+    assert answer_values.read_answer(question, ["eu", "no", "eu"]) == ["no", "eu"]
+    assert answer_values.read_answer(question, []) is None
     assert answer_rules.format_error(question, ["no", "eu"]) is None
-    assert answer_rules.format_error(question, answer_values.read(question, ["mars"])).text == (
-        "Choose one of the answers."
-    )
+    assert answer_rules.format_error(
+        question, answer_values.read_answer(question, ["mars"])
+    ).text == ("Choose one of the answers.")
 
 
 @pytest.mark.parametrize(
@@ -355,4 +361,4 @@ def applied(state: str) -> SimpleNamespace:
     ],
 )  # fmt: skip
 def test_an_amount_may_name_the_currency_that_is_asked_for(kind, unit, typed, kept):
-    assert answer_values.read(make_question(kind=kind, unit=unit), typed) == kept
+    assert answer_values.read_answer(make_question(kind=kind, unit=unit), typed) == kept

@@ -4,15 +4,14 @@ from collections import Counter
 from itertools import combinations, product
 from uuid import UUID
 
-from hypothesis import given, settings
-from hypothesis import strategies as st
+from hypothesis import given, settings, strategies as st
 
 from portal.programmes.rules.assignment import (
     Reader,
     ReviewsNeeded,
     less_given_from_trade,
     next_for,
-    propose,
+    propose_assignment,
 )
 
 A, B, C, D = (UUID(int=number) for number in range(1, 5))
@@ -29,22 +28,24 @@ def loads(proposal):
 
 def test_who_offers_little_reads_little_and_the_others_share_the_rest():
     readers = [Reader(id=A, offered=2), *(Reader(id=id, offered=20) for id in (B, C, D))]
-    proposal = propose(readers, needs(10))
+    proposal = propose_assignment(readers, needs(10))
     assert loads(proposal) == {A: 2, B: 6, C: 6, D: 6}
     assert len(set(proposal.pairs)) == 20
     assert proposal.short == {}
-    assert proposal == propose(readers, needs(10))
+    assert proposal == propose_assignment(readers, needs(10))
 
 
 def test_others_move_up_so_that_a_conflict_leaves_nobody_unread():
     first, second = needs(2, wanted=1)
     second = ReviewsNeeded(id=second.id, wanted=1, barred=frozenset({B}))
-    proposal = propose([Reader(id=A, offered=1), Reader(id=B, offered=1)], [first, second])
+    proposal = propose_assignment(
+        [Reader(id=A, offered=1), Reader(id=B, offered=1)], [first, second]
+    )
     assert sorted(proposal.pairs) == [(first.id, B), (second.id, A)]
 
 
 def test_what_is_short_is_named():
-    proposal = propose([Reader(id=A, offered=3)], needs(2, wanted=2))
+    proposal = propose_assignment([Reader(id=A, offered=3)], needs(2, wanted=2))
     assert sum(proposal.short.values()) == 2
 
 
@@ -53,21 +54,25 @@ def test_one_of_the_reviews_is_by_somebody_who_knows_the_trade():
         Reader(id=A, offered=9, trades=frozenset({FILM})), Reader(id=B, offered=9),
         Reader(id=C, offered=9),
     ]  # fmt: skip
-    proposal = propose(readers, needs(4, from_trade=1, trades=frozenset({FILM})))
+    proposal = propose_assignment(readers, needs(4, from_trade=1, trades=frozenset({FILM})))
     assert {need for need, reader in proposal.pairs if reader == A} == {n.id for n in needs(4)}
-    strange = propose(readers, needs(1, from_trade=1, trades=frozenset({SOUND})))
+    strange = propose_assignment(readers, needs(1, from_trade=1, trades=frozenset({SOUND})))
     assert (len(strange.pairs), sum(strange.short_from_trade.values())) == (2, 1)
 
 
 def test_too_few_reviews_are_shared_evenly_among_the_applications():
-    proposal = propose([Reader(id=id, offered=5) for id in (A, B, C, D)], needs(10, wanted=3))
+    proposal = propose_assignment(
+        [Reader(id=id, offered=5) for id in (A, B, C, D)], needs(10, wanted=3)
+    )
     assert list(Counter(need for need, _reader in proposal.pairs).values()) == [2] * 10
 
 
 def test_a_review_from_the_trade_gives_way_where_another_would_have_none():
     readers = [Reader(id=A, offered=1, trades=frozenset({FILM})), Reader(id=B, offered=5)]
     film = ReviewsNeeded(id=C, wanted=1, from_trade=1, trades=frozenset({FILM}))
-    proposal = propose(readers, [film, ReviewsNeeded(id=D, wanted=1, barred=frozenset({B}))])
+    proposal = propose_assignment(
+        readers, [film, ReviewsNeeded(id=D, wanted=1, barred=frozenset({B}))]
+    )
     assert proposal.pairs == [(C, B), (D, A)]
     assert (proposal.short, proposal.short_from_trade) == ({}, {C: 1})
 
@@ -117,7 +122,7 @@ def test_no_plan_meets_more_needs(offers, asked, know_film):
         ReviewsNeeded(id=UUID(int=100 + n), wanted=number, barred=barred, from_trade=1, trades=film)
         for n, (number, barred) in enumerate(asked)
     ]
-    proposal = propose(readers, wanted)
+    proposal = propose_assignment(readers, wanted)
     assert len(proposal.pairs) == len(set(proposal.pairs)) == most_that_fit(readers, wanted)
     barred = {need.id: need.barred for need in wanted}
     assert all(reader not in barred[need] for need, reader in proposal.pairs)
@@ -127,5 +132,5 @@ def test_no_plan_meets_more_needs(offers, asked, know_film):
 
 def test_loads_differ_by_one_at_the_most_where_nothing_forbids_it():
     readers = [Reader(id=UUID(int=n), offered=50) for n in range(7)]
-    counts = loads(propose(readers, needs(23, wanted=3)))
+    counts = loads(propose_assignment(readers, needs(23, wanted=3)))
     assert max(counts.values()) - min(counts.values()) <= 1

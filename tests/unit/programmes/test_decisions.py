@@ -13,9 +13,11 @@ from portal.models import (
     Outcome,
     ParticipationState,
 )
-from portal.programmes.rules import cohorts as cohort_rules
-from portal.programmes.rules import decisions as decision_rules
-from portal.programmes.rules import offers as offer_rules
+from portal.programmes.rules import (
+    cohorts as cohort_rules,
+    decisions as decision_rules,
+    offers as offer_rules,
+)
 
 ENDS = datetime(2026, 3, 31, 10, tzinfo=UTC)
 

@@ -6,11 +6,15 @@ from types import SimpleNamespace as Thing
 from zoneinfo import ZoneInfo
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as some
+from hypothesis import given, settings, strategies as some
 
 from portal.programmes.rules.mentor_sessions import OfficeHours, agreed_points, overlaps
-from portal.programmes.rules.mentors import Candidate, hours_that_fit, monthly_hours, propose
+from portal.programmes.rules.mentors import (
+    Candidate,
+    hours_that_fit,
+    monthly_hours,
+    propose_mentors,
+)
 
 OSLO = "Europe/Oslo"
 CLOCKS = some.times(min_value=time(6), max_value=time(22)).map(
@@ -55,7 +59,7 @@ def test_what_a_company_looks_for_counts_more_than_its_trade():
     def fits(name, *, trades=0, skills=0, hours=5):
         return Candidate(mentor=name, trades=[1] * trades, skills=[1] * skills, hours=hours)
 
-    proposals = propose([
+    proposals = propose_mentors([
         fits("trade", trades=1), fits("busy", skills=3, hours=0), fits("skill", skills=1),
         fits("free", hours=50), fits("nothing"),
     ])  # fmt: skip

@@ -1,7 +1,6 @@
 """What the figures of many companies add up to: over those who answered both times."""
 
-from hypothesis import given, settings
-from hypothesis import strategies as st
+from hypothesis import given, settings, strategies as st
 
 from portal.models import CompanyFate, FigureTotal
 from portal.programmes.rules.portfolio import (

@@ -1,7 +1,6 @@
 """Lists of people, as staff type them and as mail programs copy them."""
 
-from hypothesis import given, settings
-from hypothesis import strategies as st
+from hypothesis import given, settings, strategies as st
 
 from portal.core.addresses import split_people
 from portal.programmes.forms.reviewers import read_person

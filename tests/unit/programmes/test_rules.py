@@ -15,10 +15,12 @@ from portal.models import (
     QuestionKind,
 )
 from portal.programmes.queries.decisions import Checklist, ChecklistItem
-from portal.programmes.rules import calls as call_rules
-from portal.programmes.rules import cohorts as cohort_rules
-from portal.programmes.rules import offers as offer_rules
-from portal.programmes.rules import questions as question_rules
+from portal.programmes.rules import (
+    calls as call_rules,
+    cohorts as cohort_rules,
+    offers as offer_rules,
+    questions as question_rules,
+)
 
 SECOND = timedelta(seconds=1)
 OPENS = datetime(2026, 2, 1, 7, tzinfo=UTC)

@@ -4,8 +4,7 @@ from itertools import combinations_with_replacement, product
 from uuid import UUID
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
+from hypothesis import given, settings, strategies as st
 
 from portal.programmes.rules import scores
 

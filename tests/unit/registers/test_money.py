@@ -6,8 +6,7 @@ from decimal import Decimal
 from unittest.mock import patch
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
+from hypothesis import given, settings, strategies as st
 
 from portal.registers import accounts, companies, groups, rates
 from portal.registers.client import NotRegistered, RecordWithdrawn, Register, RegisterUnavailable

@@ -3,7 +3,7 @@
 import pytest
 
 from portal.search.highlight import highlight
-from portal.search.stems import stem, tidy, words
+from portal.search.stems import normalise_text, stem, words
 
 
 @pytest.mark.parametrize(
@@ -51,7 +51,7 @@ def test_common_words_are_kept_in_no_language_that_has_them():
 
 def test_a_letter_written_as_two_is_one_letter():
     apart = "A\u030asgard"
-    assert [word for _, word in words(tidy(apart))] == ["Åsgard"]
+    assert [word for _, word in words(normalise_text(apart))] == ["Åsgard"]
 
 
 def test_words_end_where_people_see_them_end():

@@ -1,8 +1,7 @@
 """What editors write is shown as they meant it, and can do no harm."""
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
+from hypothesis import given, settings, strategies as st
 
 from portal.web.markdown import render, summary
 

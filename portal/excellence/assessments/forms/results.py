@@ -4,16 +4,14 @@ from collections.abc import Mapping, Sequence
 from typing import Self
 from uuid import UUID
 
-from flask_babel import gettext
-from flask_babel import lazy_gettext as _
+from flask_babel import gettext, lazy_gettext as _
 from wtforms import BooleanField, SelectMultipleField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, NumberRange, Optional
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.excellence.assessments.forms.preparation import LINE, TEXT, TaskForm
-from portal.excellence.assessments.queries import assessments as queries
-from portal.excellence.assessments.queries import packs
+from portal.excellence.assessments.queries import assessments as queries, packs
 from portal.excellence.assessments.service.certificates import CertificateWords
 from portal.excellence.assessments.service.results import point_field, result_values
 from portal.excellence.indicators.rules import misses_minimum

@@ -70,14 +70,16 @@ def results_by_year(today: date) -> dict[str, object]:
     """
     years = range(today.year - YEARS + 1, today.year + 1)
     spans = [(date(year, 1, 1), date(year + 1, 1, 1)) for year in years]
-    by_kind = {key: list(numbers) for key, *numbers in db.session.execute(statement(spans, today))}
+    by_kind = {
+        key: list(numbers) for key, *numbers in db.session.execute(select_results(spans, today))
+    }
     has_data = [any(numbers) for numbers in zip(*by_kind.values(), strict=True)]
     first = has_data.index(True) if any(has_data) else 0
     rows = [[key, by_kind[key][first:]] for key in RESULTS if any(by_kind[key])]
     return {"years": list(years)[first:], "rows": rows}
 
 
-def statement(spans: Sequence[Span], today: date) -> Any:
+def select_results(spans: Sequence[Span], today: date) -> Any:
     """Select all lines, each with a column for each year."""
     days = [min(today, date(first.year, 12, 31)) for first, _next in spans]
     began = [in_year(first_day_in_cohort(), span) for span in spans]

@@ -34,7 +34,9 @@ BACKWARDS = Sentence(N_("The last day must not come before the first."))
 TOO_LONG = Sentence(N_("A visit lasts at most 14 days."))
 
 
-def begin(copies: Sequence[CopiedDocument] = (), *, actor: Actor, now: datetime) -> Assessment:
+def begin_assessment(
+    copies: Sequence[CopiedDocument] = (), *, actor: Actor, now: datetime
+) -> Assessment:
     """Begin to get ready with the indicators in force; while one is under way, that is it.
 
     What was said and shown in one that was given up goes on in it, `copies` of its documents too.

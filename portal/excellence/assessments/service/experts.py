@@ -9,8 +9,7 @@ from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.excellence.assessments import mails, policy, rules
 from portal.excellence.assessments.audit_actions import AssessmentAction
-from portal.excellence.assessments.queries import assessments as queries
-from portal.excellence.assessments.queries import packs
+from portal.excellence.assessments.queries import assessments as queries, packs
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -32,7 +31,7 @@ HAS_ROLE = Sentence(
 ENOUGH = Sentence(N_("Two experts assess the cluster already. End the part of one first."))
 
 
-def invite(
+def invite_expert(
     assessment: Assessment, invited: InvitedPerson, *, actor: Actor, now: datetime
 ) -> AssessmentExpert:
     """Give an expert an account that opens the evidence, and nothing else."""
@@ -97,7 +96,7 @@ def give_score(
     return score
 
 
-def ask(
+def ask_question(
     assessment: Assessment,
     indicator_id: UUID,
     question: str,
@@ -124,7 +123,7 @@ def ask(
     return expert_question
 
 
-def answer(
+def answer_question(
     question: ExpertQuestion, text: str, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
     """Answer what an expert asked. A better answer takes the place of the first, and is sent."""

@@ -14,8 +14,7 @@ from portal.excellence.assessments import mails, rules
 from portal.excellence.assessments.audit_actions import AssessmentAction
 from portal.excellence.assessments.presentation.archive import write_pages
 from portal.excellence.assessments.presentation.evidence import EnclosedDocument, all_evidence
-from portal.excellence.assessments.queries import assessments as queries
-from portal.excellence.assessments.queries import packs
+from portal.excellence.assessments.queries import assessments as queries, packs
 from portal.excellence.assessments.queries.results import results_by_year
 from portal.excellence.assessments.service.copied_documents import CopiedDocument, save_copies
 from portal.excellence.assessments.workflow import ASSESSMENT
@@ -35,7 +34,7 @@ MAKE = "assessments.make_archive"
 WORDS = ("group", "name", "measure", "evidence")
 
 
-def freeze(
+def freeze_pack(
     assessment: Assessment,
     copies: Sequence[CopiedDocument] = (),
     values: ValuesOfDay | None = None,
@@ -62,7 +61,7 @@ def freeze(
     return pack
 
 
-def reopen(assessment: Assessment, *, actor: Actor, now: datetime) -> None:
+def reopen_pack(assessment: Assessment, *, actor: Actor, now: datetime) -> None:
     """Take frozen evidence back, to correct it or because the visit was postponed.
 
     What experts said and asked stays. What the indicators had on file was copied, and is again.
@@ -167,11 +166,13 @@ def make_archive(id: UUID) -> None:
     with ZipFile(archive, "w", ZIP_DEFLATED) as written:
         for name, page in pages:
             written.writestr(name, page)
-        enclose(written, documents, assessment_id)
+        enclose_documents(written, documents, assessment_id)
     hand_over(id, archive.getvalue())
 
 
-def enclose(archive: ZipFile, documents: Sequence[EnclosedDocument], assessment_id: UUID) -> None:
+def enclose_documents(
+    archive: ZipFile, documents: Sequence[EnclosedDocument], assessment_id: UUID
+) -> None:
     """Put the documents into an archive one by one."""
     with transaction(writing=False):
         stored = packs.stored_files([document.id for document in documents])

@@ -15,11 +15,9 @@ from portal.excellence.assessments.presentation.evidence import (
     results_of,
 )
 from portal.excellence.assessments.presentation.overview import overview_of
-from portal.excellence.assessments.queries import assessments as queries
-from portal.excellence.assessments.queries import packs
+from portal.excellence.assessments.queries import assessments as queries, packs
 from portal.excellence.assessments.queries.packs import FrozenQuestion
-from portal.excellence.assessments.service import experts as expert_service
-from portal.excellence.assessments.service import packs as service
+from portal.excellence.assessments.service import experts as expert_service, packs as service
 from portal.excellence.assessments.views.blueprint import bp
 from portal.excellence.indicators.service.plans import displaced_indicators
 from portal.models import Assessment, AssessmentPack
@@ -33,7 +31,7 @@ def freeze(assessment: Assessment, form: FreezeForm) -> ResponseReturnValue:
     """Show what the evidence still lacks, and freeze it."""
     now = request_time()
     if form.accepted:
-        service.freeze(assessment, form.copies, form.values, actor=current_actor(), now=now)
+        service.freeze_pack(assessment, form.copies, form.values, actor=current_actor(), now=now)
         flash(name_frozen(assessment), "good")
         return redirect(url_for(".assessment", id=assessment.id))
     return render_template(
@@ -61,7 +59,7 @@ def name_frozen(assessment: Assessment) -> str:
 @allows(policy.prepares_assessment, on=queries.assessment, form=Form)
 def reopen(assessment: Assessment, form: Form) -> ResponseReturnValue:
     """Take frozen evidence back, to correct it or because the visit was postponed."""
-    service.reopen(assessment, actor=current_actor(), now=request_time())
+    service.reopen_pack(assessment, actor=current_actor(), now=request_time())
     flash(_("The evidence is open again. Bring it up to date, then freeze it anew."))
     return redirect(url_for(".assessment", id=assessment.id))
 
@@ -147,7 +145,7 @@ def ask(question: FrozenQuestion, form: AskForm) -> ResponseReturnValue:
     if not form.accepted:
         each = evidence_of(question.pack.content, position)
         return form.page("excellence/assessments/ask.html", id=id, each=each)
-    expert_service.ask(
+    expert_service.ask_question(
         question.pack.assessment,
         question.indicator_id,
         form.question.data or "",

@@ -6,8 +6,7 @@ from flask_babel import gettext as _
 
 from portal.excellence.assessments import policy, rules
 from portal.excellence.assessments.forms.experts import AnswerForm
-from portal.excellence.assessments.queries import assessments as queries
-from portal.excellence.assessments.queries import packs
+from portal.excellence.assessments.queries import assessments as queries, packs
 from portal.excellence.assessments.service import experts as service
 from portal.excellence.assessments.views.blueprint import bp
 from portal.models import Assessment, AssessmentExpert, ExpertQuestion
@@ -26,7 +25,7 @@ def invite_expert(assessment: Assessment, form: InvitationForm) -> ResponseRetur
         return form.page(
             "excellence/assessments/invite_expert.html", assessment=assessment, closed=closed
         )
-    service.invite(assessment, form.invitee(), actor=current_actor(), now=request_time())
+    service.invite_expert(assessment, form.invitee(), actor=current_actor(), now=request_time())
     flash_people_told([form.invitee().email], _("The expert has a letter with the way in."))
     return redirect(url_for(".assessment", id=assessment.id))
 
@@ -52,7 +51,9 @@ def answer(question: ExpertQuestion, form: AnswerForm) -> ResponseReturnValue:
             "excellence/assessments/answer.html", question=question, id=id, closed=closed
         )
     text, version = form.answer.data or "", form.edited_version.data
-    service.answer(question, text, version=version, actor=current_actor(), now=request_time())
+    service.answer_question(
+        question, text, version=version, actor=current_actor(), now=request_time()
+    )
     if service.is_answered_by_letter(question.expert, now=request_time()):
         flash_people_told([question.expert.person.email], _("Your answer is sent."))
     else:

@@ -18,10 +18,8 @@ from portal.excellence.assessments.forms.preparation import (
     VisitForm,
 )
 from portal.excellence.assessments.presentation.overview import overview_of
-from portal.excellence.assessments.queries import assessments as queries
-from portal.excellence.assessments.queries import packs
-from portal.excellence.assessments.service import assessments
-from portal.excellence.assessments.service import preparation as service
+from portal.excellence.assessments.queries import assessments as queries, packs
+from portal.excellence.assessments.service import assessments, preparation as service
 from portal.excellence.assessments.views.blueprint import bp
 from portal.models import Assessment, AssessmentDocument, AssessmentScore, AssessmentTask
 from portal.web.access import allows, current_actor, request_time, signed_in
@@ -36,7 +34,9 @@ BESIDE = {"document": ".add_document", "task": ".give_task"}
 def index(form: BeginForm) -> ResponseReturnValue:
     """List the assessments of the cluster, and begin to get ready for another."""
     if form.accepted:
-        new_assessment = assessments.begin(form.copies, actor=current_actor(), now=request_time())
+        new_assessment = assessments.begin_assessment(
+            form.copies, actor=current_actor(), now=request_time()
+        )
         return redirect(url_for(".assessment", id=new_assessment.id))
     visible = queries.assessments(actor=current_actor())
     return render_template(

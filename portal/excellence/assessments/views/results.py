@@ -2,8 +2,7 @@
 
 from flask import flash, redirect, url_for
 from flask.typing import ResponseReturnValue
-from flask_babel import gettext as _
-from flask_babel import ngettext
+from flask_babel import gettext as _, ngettext
 
 from portal.core.wording import N_, Sentence
 from portal.excellence.assessments import policy, rules
@@ -13,8 +12,7 @@ from portal.excellence.assessments.forms.results import (
     EditResultForm,
     RecommendationForm,
 )
-from portal.excellence.assessments.queries import assessments as queries
-from portal.excellence.assessments.queries import packs
+from portal.excellence.assessments.queries import assessments as queries, packs
 from portal.excellence.assessments.rules import Tally
 from portal.excellence.assessments.service import certificates, preparation, results
 from portal.excellence.assessments.views.blueprint import bp

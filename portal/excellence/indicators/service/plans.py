@@ -42,10 +42,12 @@ class PlannedIndicator:
     @property
     def is_reworded(self) -> bool:
         """Tell whether it takes over from an indicator whose name is only alike."""
-        return bool(self.measured and self.before and likeness(self.row.name, self.before) < 1)
+        return bool(
+            self.measured and self.before and name_similarity(self.row.name, self.before) < 1
+        )
 
 
-def plan(rows: Sequence[SheetIndicator]) -> Sequence[PlannedIndicator]:
+def plan_replacement(rows: Sequence[SheetIndicator]) -> Sequence[PlannedIndicator]:
     """Find each row's predecessor in the newest set where name and unit are alike."""
     by_set = groupby(queries.every_indicator(), lambda each: each.set_id)
     sets = [list(own) for _id, own in by_set][::-1]
@@ -173,11 +175,11 @@ def with_unit(row: SheetIndicator, before: Indicator) -> SheetIndicator:
 
 def is_alike(name: str, indicator: Indicator, own: Sequence[Indicator]) -> bool:
     """Tell whether a name resembles an indicator's, and no other of its set more."""
-    score = likeness(name, indicator)
-    return score > 0 and all(likeness(name, other) <= score for other in own)
+    score = name_similarity(name, indicator)
+    return score > 0 and all(name_similarity(name, other) <= score for other in own)
 
 
-def likeness(name: str, indicator: Indicator) -> float:
+def name_similarity(name: str, indicator: Indicator) -> float:
     """Return the share of a name's word stems found in an indicator's, in either language."""
     stems = word_beginnings(name)
     names = indicator.name_en, indicator.name_nb

@@ -12,12 +12,12 @@ from uuid import UUID
 from sqlalchemy import exists, select
 
 from portal.core.errors import Mistake, Refused
-from portal.core.slugs import distinct, slug
+from portal.core.slugs import distinct_name, slug
 from portal.core.wording import N_, Sentence
 from portal.excellence.indicators.audit_actions import IndicatorAction
 from portal.excellence.indicators.queries import indicators as queries
 from portal.excellence.indicators.service import first_set, readings
-from portal.excellence.indicators.service.plans import PlannedIndicator, plan
+from portal.excellence.indicators.service.plans import PlannedIndicator, plan_replacement
 from portal.excellence.indicators.sheets import SheetIndicator
 from portal.extensions import db
 from portal.models import (
@@ -79,11 +79,11 @@ def bring_set(
         return existing
     used_keys = set(db.session.scalars(select(IndicatorSet.key)))
     brought = IndicatorSet(
-        id=key, key=distinct(slug(words.name) or "indicators", used_keys), name=words.name,
+        id=key, key=distinct_name(slug(words.name) or "indicators", used_keys), name=words.name,
         source=words.source, valid_from=words.valid_from, official=words.official,
         most_points=words.most_points, pass_percent=words.pass_percent, created_at=now,
     )  # fmt: skip
-    for position, planned in enumerate(plan(rows), start=1):
+    for position, planned in enumerate(plan_replacement(rows), start=1):
         indicator = make_indicator(planned, language=words.language)
         if not words.official:
             lower_to_aim(indicator)

@@ -6,8 +6,7 @@ from flask_babel import gettext as _
 
 from portal.excellence.indicators import policy
 from portal.excellence.indicators.forms.records import DocumentForm, EditDocumentForm
-from portal.excellence.indicators.queries import indicators as queries
-from portal.excellence.indicators.queries import records
+from portal.excellence.indicators.queries import indicators as queries, records
 from portal.excellence.indicators.service import documents as service
 from portal.excellence.indicators.views.blueprint import bp
 from portal.models import EvidenceDocument, Indicator
@@ -37,7 +36,7 @@ def document(document: EvidenceDocument, form: EditDocumentForm) -> ResponseRetu
     code = form.code.data if "code" in form else None
     service.edit_document(document, form.words(), code=code, version=version, actor=actor, now=now)
     flash(_("Saved."))
-    return back(document.code)
+    return redirect_back(document.code)
 
 
 @bp.post("/documents/<uuid:id>/remove")
@@ -47,10 +46,10 @@ def remove_document(document: EvidenceDocument, form: Form) -> ResponseReturnVal
     code = document.code
     service.remove_document(document, actor=current_actor(), now=request_time())
     flash(_("The document is gone."))
-    return back(code)
+    return redirect_back(code)
 
 
-def back(code: str) -> ResponseReturnValue:
+def redirect_back(code: str) -> ResponseReturnValue:
     """Go to the indicator of a document, or to the desk of somebody who may not see that."""
     if not policy.membership_staff(current_actor()):
         return redirect(url_for("site.desk"))

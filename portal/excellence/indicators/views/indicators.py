@@ -15,8 +15,7 @@ from portal.excellence.indicators.presentation import (
     by_year,
     write_formula,
 )
-from portal.excellence.indicators.queries import indicators as queries
-from portal.excellence.indicators.queries import records
+from portal.excellence.indicators.queries import indicators as queries, records
 from portal.excellence.indicators.rules import indicator_status
 from portal.excellence.indicators.service import readings
 from portal.excellence.indicators.views.blueprint import bp

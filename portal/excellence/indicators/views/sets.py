@@ -7,9 +7,8 @@ from flask_babel import gettext as _
 from portal.excellence.indicators import policy
 from portal.excellence.indicators.forms.sets import IndicatorForm, SetForm
 from portal.excellence.indicators.queries import indicators as queries
-from portal.excellence.indicators.service import first_set
-from portal.excellence.indicators.service import sets as service
-from portal.excellence.indicators.service.plans import former_codes, plan
+from portal.excellence.indicators.service import first_set, sets as service
+from portal.excellence.indicators.service.plans import former_codes, plan_replacement
 from portal.excellence.indicators.views.blueprint import bp
 from portal.models import Indicator, IndicatorSet
 from portal.platform import language
@@ -35,7 +34,7 @@ def sets() -> ResponseReturnValue:
 def bring_set(form: SetForm) -> ResponseReturnValue:
     """Show a sheet as we read it, and let it count when that was seen."""
     if not form.accepted:
-        planned = plan(form.indicators) if form.seen.data else ()
+        planned = plan_replacement(form.indicators) if form.seen.data else ()
         former = former_codes([each.row for each in planned], queries.set_in_force(queries.today()))
         return form.page("excellence/indicators/bring_set.html", planned=planned, former=former)
     actor, now, key = current_actor(), request_time(), form.key.data

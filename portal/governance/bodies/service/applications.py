@@ -17,7 +17,7 @@ from portal.governance.bodies.service import seats
 from portal.governance.bodies.service.bodies import require_present
 from portal.governance.bodies.service.competition import accepted_rules
 from portal.governance.bodies.service.deputies import return_deputies
-from portal.governance.bodies.service.requests import answer, open_request
+from portal.governance.bodies.service.requests import close_request, open_request
 from portal.governance.bodies.service.seats import SeatTerms
 from portal.models import (
     Actor,
@@ -50,7 +50,7 @@ NO_MEMBER = Sentence(
 )
 
 
-def join(
+def join_body(
     body: Body, message: str = "", *, revision_id: UUID | None = None, actor: Actor, now: datetime
 ) -> BodySeat | SeatRequest:
     """Join an open body, else request a seat. `revision_id` names the accepted rules."""
@@ -60,7 +60,7 @@ def join(
     organisation_id = member_of(actor, now=now).organisation_id
     accepted = accepted_rules(revision_id) if body.rivals else None
     if body.joining is BodyJoining.REQUEST:
-        return ask(body, organisation_id, message, accepted=accepted, actor=actor, now=now)
+        return request_seat(body, organisation_id, message, accepted=accepted, actor=actor, now=now)
     person = db.session.get_one(Person, actor.id)
     terms = terms_of_member(body, organisation_id, now=now)
     try:
@@ -70,7 +70,7 @@ def join(
             raise Refused(NO_ROOM) from mistake
         raise
     return_deputies(seat, now=now)
-    seats.record(BodyAction.JOINED, seat, actor=actor, now=now)
+    seats.audit_seat(BodyAction.JOINED, seat, actor=actor, now=now)
     signals.send(signals.SEAT_GIVEN, seat, now=now)
     return seat
 
@@ -114,7 +114,7 @@ def why_not_again(body: Body, *, actor: Actor, now: datetime) -> Sentence | None
     return SITS_ALREADY if sits else None
 
 
-def ask(
+def request_seat(
     body: Body,
     organisation_id: UUID,
     message: str,
@@ -134,41 +134,41 @@ def ask(
     db.session.flush()
     leaders = queries.leaders(body, now=now) if body.kind in policy.GROUPS else ()
     mail.queue(*(mails.seat_request_letter(request, each) for each in leaders))
-    record(BodyAction.ASKED, request, actor=actor, now=now)
+    audit_request(BodyAction.ASKED, request, actor=actor, now=now)
     return request
 
 
-def accept(request: SeatRequest, *, actor: Actor, now: datetime) -> BodySeat:
+def accept_request(request: SeatRequest, *, actor: Actor, now: datetime) -> BodySeat:
     """Give somebody the seat that they asked for, if their organisation is still a member."""
     if not members_among([request.organisation_id], now=now):
         name = request.organisation.display_name
         raise Refused(Sentence(MEMBER_NO_MORE, {"organisation": name}))
-    answer(request, "accept", actor=actor, now=now)
+    close_request(request, "accept", actor=actor, now=now)
     accepted = db.session.get(PageRevision, request.rules_id) if request.rules_id else None
     terms = terms_of_member(request.body, request.organisation_id, now=now)
     seat = seats.give_seat(
         request.body, request.person, terms, accepted=accepted, actor=actor, now=now
     )
     return_deputies(seat, now=now)
-    seats.announce(seat, now=now)
-    record(BodyAction.ACCEPTED, request, actor=actor, now=now)
+    seats.announce_seat(seat, now=now)
+    audit_request(BodyAction.ACCEPTED, request, actor=actor, now=now)
     return seat
 
 
-def decline(request: SeatRequest, reason: str = "", *, actor: Actor, now: datetime) -> None:
+def decline_request(request: SeatRequest, reason: str = "", *, actor: Actor, now: datetime) -> None:
     """Say no to somebody who asked for a seat, perhaps with a reason."""
-    answer(request, "decline", actor=actor, now=now)
+    close_request(request, "decline", actor=actor, now=now)
     mail.queue_to_notified(mails.request_declined_letter(request, reason))
-    record(BodyAction.DECLINED, request, actor=actor, now=now)
+    audit_request(BodyAction.DECLINED, request, actor=actor, now=now)
 
 
-def withdraw(request: SeatRequest, *, actor: Actor, now: datetime) -> None:
+def withdraw_request(request: SeatRequest, *, actor: Actor, now: datetime) -> None:
     """Take back that one asked for a seat."""
-    answer(request, "withdraw", actor=actor, now=now)
-    record(BodyAction.WITHDRAWN, request, actor=actor, now=now)
+    close_request(request, "withdraw", actor=actor, now=now)
+    audit_request(BodyAction.WITHDRAWN, request, actor=actor, now=now)
 
 
-def record(action: BodyAction, request: SeatRequest, *, actor: Actor, now: datetime) -> None:
+def audit_request(action: BodyAction, request: SeatRequest, *, actor: Actor, now: datetime) -> None:
     """Record what became of a request, also for the organisation that it was made for."""
     about = AuditContext(organisation_id=request.organisation_id)
     audit.record(action, request, actor=actor, now=now, about=about)

@@ -9,7 +9,7 @@ from sqlalchemy import Update, exists, or_, select, update
 from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, NotAllowed, Refused
-from portal.core.slugs import distinct, slug
+from portal.core.slugs import distinct_name, slug
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
 from portal.governance.bodies import mails, policy, rules
@@ -95,7 +95,10 @@ def make_body(terms: BodyTerms, *, key: UUID | None = None, actor: Actor, now: d
     alike = select(Body.slug).where(Body.slug.startswith(base_slug))
     used_slugs = RESERVED | set(db.session.scalars(alike))
     body = Body(
-        id=key or uuid7(), slug=distinct(base_slug, used_slugs), **asdict(terms), created_at=now
+        id=key or uuid7(),
+        slug=distinct_name(base_slug, used_slugs),
+        **asdict(terms),
+        created_at=now,
     )
     db.session.add(body)
     if terms.rivals:

@@ -16,7 +16,7 @@ def open_request(body: Body, person: Person) -> SeatRequest | None:
     return db.session.scalar(select(SeatRequest).filter_by(**of, state=RequestState.OPEN))
 
 
-def answer(request: SeatRequest, move: str, *, actor: Actor, now: datetime) -> None:
+def close_request(request: SeatRequest, move: str, *, actor: Actor, now: datetime) -> None:
     """Close a request in one way, once."""
     require_present(request.body)
     db.session.refresh(request)

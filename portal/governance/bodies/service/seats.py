@@ -99,7 +99,7 @@ class SeatTerms:
     days: SeatPeriod = SeatPeriod()
 
 
-def appoint(
+def appoint_holder(
     body: Body, invited: InvitedPerson, terms: SeatTerms, *, actor: Actor, now: datetime
 ) -> BodySeat:
     """Give somebody a seat, who may have no account yet, and write to them.
@@ -124,8 +124,8 @@ def appoint(
         carry_over(earlier, seat, now=now)
     take_over_later(seat, now=now)
     answer_request(seat, actor=actor, now=now)
-    announce(seat, now=now)
-    record(BodyAction.APPOINTED, seat, follows=mine, actor=actor, now=now)
+    announce_seat(seat, now=now)
+    audit_seat(BodyAction.APPOINTED, seat, follows=mine, actor=actor, now=now)
     follow_principal(seat, now=now)
     return seat
 
@@ -154,7 +154,7 @@ def leave_other_seats(
         each for each in own_seats if any(getattr(each, n) != getattr(terms, n) for n in unless)
     ]
     for earlier in others:
-        vacate(earlier, terms.days, actor=actor, now=now)
+        vacate_seat(earlier, terms.days, actor=actor, now=now)
     return others
 
 
@@ -164,9 +164,9 @@ def answer_request(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
     if request is None or is_past(seat, now=now):
         return
     if policy.answers_request(actor, request):
-        requests.answer(request, "accept", actor=actor, now=now)
+        requests.close_request(request, "accept", actor=actor, now=now)
     else:  # an organisation named them, or the members elected them
-        requests.answer(request, "lapse", actor=PORTAL, now=now)
+        requests.close_request(request, "lapse", actor=PORTAL, now=now)
     if request.rules_id and not seat.rules_id:
         seat.rules_id, seat.rules_accepted_at = request.rules_id, request.created_at
 
@@ -228,7 +228,7 @@ def require_begun(principal_id: UUID | None, *, by: datetime) -> None:
         raise Mistake("starts_on", Sentence(NOT_YET, {"name": principal.person.name, "day": day}))
 
 
-def announce(seat: BodySeat, *, now: datetime) -> None:
+def announce_seat(seat: BodySeat, *, now: datetime) -> None:
     """Write to somebody about their seat, unless it is long over."""
     if not is_past(seat, now=now):
         belongs = why_not_there(seat.person, seat.organisation, now=now) is None
@@ -240,21 +240,21 @@ def end_seat(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
     """End a seat, and the rights that it gives. One that waits for a successor is left empty."""
     if not policy.ends_seat(actor, seat):
         raise NotAllowed
-    lock(seat)
+    lock_seats(seat)
     if seat.awaits_successor:
         seat.awaits_successor = False
-        record(BodyAction.LEFT_EMPTY, seat, actor=actor, now=now)
+        audit_seat(BodyAction.LEFT_EMPTY, seat, actor=actor, now=now)
         return
     require_undecided(seat, now=now)
     is_ahead = seat.starts_at > now
     if is_ahead:
         ask_who_follows(seat)
     for each in (seat, *continuations(seat)):
-        close(each, ENDED, actor=actor, now=now)
+        close_seat(each, ENDED, actor=actor, now=now)
     if actor.id != seat.person_id and not db.session.scalar(select(was_told_of_end(seat.id))):
         write = mails.seat_withdrawn_letter if is_ahead else mails.seat_ended_letter
         mail.queue_to_notified(write(seat))
-    record(BodyAction.ENDED, seat, actor=actor, now=now)
+    audit_seat(BodyAction.ENDED, seat, actor=actor, now=now)
 
 
 def was_told_of_end(seat_id: UUID | SQLColumnExpression[UUID]) -> Exists:
@@ -262,7 +262,7 @@ def was_told_of_end(seat_id: UUID | SQLColumnExpression[UUID]) -> Exists:
     return exists().where(Reminder.subject_id == seat_id, Reminder.rule == TERM_OVER)
 
 
-def lock(seat: BodySeat) -> None:
+def lock_seats(seat: BodySeat) -> None:
     """Let nobody else change the seats of this body, and read this one afresh."""
     require_present(seat.body)
     db.session.refresh(seat)
@@ -280,7 +280,7 @@ def require_undecided(seat: BodySeat, *, now: datetime) -> None:
         require_open(seat, now=now)
 
 
-def close(seat: BodySeat, reason: str, *, actor: Actor, now: datetime) -> None:
+def close_seat(seat: BodySeat, reason: str, *, actor: Actor, now: datetime) -> None:
     """End a seat at a moment, no later than its term does."""
     seat.ends_at = max(seat.starts_at, min(now, seat.ends_at or now))
     seat.reason = reason
@@ -324,7 +324,7 @@ def hand_on(
         raise NotAllowed
     if organisation_id := organisation.id if organisation else seat.organisation_id:
         require_unmerged(organisation_id)
-    lock(seat)
+    lock_seats(seat)
     if not seat.awaits_successor:
         require_undecided(seat, now=now)
     person = invitees.find_or_make(invited, now=now)
@@ -335,7 +335,7 @@ def hand_on(
     require_possible_term(seat, person, term)
     require_seats_kept(seat.body, person, term, handed_on=seat, now=now)
     was_open = not is_past(seat, now=now)
-    vacate(seat, days, actor=actor, now=now)
+    vacate_seat(seat, days, actor=actor, now=now)
     never_begins = was_open and seat.starts_at == seat.ends_at
     if never_begins and seat.person_id not in {person.id, actor.id}:
         mail.queue_to_notified(mails.seat_withdrawn_letter(seat))
@@ -352,8 +352,8 @@ def hand_on(
         carry_over(earlier, following, now=now)
     take_over_later(following, now=now)
     answer_request(following, actor=actor, now=now)
-    announce(following, now=now)
-    record(BodyAction.HANDED_ON, following, follows=(seat, *others), actor=actor, now=now)
+    announce_seat(following, now=now)
+    audit_seat(BodyAction.HANDED_ON, following, follows=(seat, *others), actor=actor, now=now)
     follow_principal(following, now=now)
     return following
 
@@ -393,7 +393,7 @@ def own_organisation(
     return db.session.scalar(in_order.limit(1)) or seat.organisation_id
 
 
-def vacate(seat: BodySeat, days: SeatPeriod, *, actor: Actor, now: datetime) -> None:
+def vacate_seat(seat: BodySeat, days: SeatPeriod, *, actor: Actor, now: datetime) -> None:
     """End a seat on the day on which its successor begins.
 
     That may be a day that has passed: what a meeting decided is entered later.
@@ -402,7 +402,7 @@ def vacate(seat: BodySeat, days: SeatPeriod, *, actor: Actor, now: datetime) -> 
     if term.ends_at and term.starts_at < term.ends_at <= seat.starts_at:
         raise Mistake("ends_on", BEFORE_THE_SEAT)
     if not seat.awaits_successor:
-        close(seat, HANDED_ON, actor=actor, now=term.starts_at)
+        close_seat(seat, HANDED_ON, actor=actor, now=term.starts_at)
     elif seat.ends_at and policy.gives_seats(actor, seat.body):
         # The portal heard of the leaving late.
         seat.ends_at = max(seat.starts_at, min(seat.ends_at, term.starts_at))
@@ -472,18 +472,18 @@ def accept_rules(seat: BodySeat, revision_id: UUID | None, *, actor: Actor, now:
     """Accept the rules on competition as they were shown: from then on the seat counts."""
     if not policy.holds_seat(actor, seat):
         raise NotAllowed
-    lock(seat)
+    lock_seats(seat)
     require_open(seat, now=now)
     if accepted := accepted_rules(revision_id):
         for term in queries.open_seats(seat.body, now=now):  # also those that are to come
             if term.person_id == seat.person_id and not term.rules_id:
                 term.rules_id, term.rules_accepted_at = accepted.id, now
-        record(BodyAction.RULES_ACCEPTED, seat, actor=actor, now=now)
+        audit_seat(BodyAction.RULES_ACCEPTED, seat, actor=actor, now=now)
         db.session.flush()
         signals.send(signals.SEAT_GIVEN, seat, now=now)
 
 
-def record(
+def audit_seat(
     action: BodyAction,
     seat: BodySeat,
     *,

@@ -23,7 +23,7 @@ def strike_out(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
     """Leave a term no length, as if its holder had never begun."""
     if not policy.strikes_out_seat(actor, seat):
         raise NotAllowed
-    seats.lock(seat)
+    seats.lock_seats(seat)
     if seat.ends_at == seat.starts_at:
         return
     if not is_past(seat, now=now):
@@ -33,5 +33,5 @@ def strike_out(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
     if awaits_count(seat.body, closed_after=seat.starts_at, closed_by=seat.ends_at or now):
         raise Refused(AWAITS_COUNT)
     seat.awaits_successor = False
-    seats.close(seat, seats.ENDED, actor=actor, now=seat.starts_at)
-    seats.record(BodyAction.STRUCK_OUT, seat, actor=actor, now=now)
+    seats.close_seat(seat, seats.ENDED, actor=actor, now=seat.starts_at)
+    seats.audit_seat(BodyAction.STRUCK_OUT, seat, actor=actor, now=now)

@@ -25,7 +25,7 @@ def join_body(body: Body, form: JoinForm) -> ResponseReturnValue:
         member = service.member_of(actor, now=now)
         closed = service.why_not_again(body, actor=actor, now=now)
         return form.page("governance/bodies/join.html", body=body, member=member, closed=closed)
-    seat_or_request = service.join(body, **form.words(), actor=actor, now=now)
+    seat_or_request = service.join_body(body, **form.words(), actor=actor, now=now)
     joined = isinstance(seat_or_request, BodySeat)
     flash(_("Welcome.") if joined else _("Asked. You get a letter with the answer."), "good")
     return redirect(url_for(".body", slug=body.slug))
@@ -35,7 +35,7 @@ def join_body(body: Body, form: JoinForm) -> ResponseReturnValue:
 @allows(policy.answers_request, on=seats.request)
 def accept_request(request: SeatRequest) -> ResponseReturnValue:
     """Give somebody the seat that they asked for."""
-    seat = service.accept(request, actor=current_actor(), now=request_time())
+    seat = service.accept_request(request, actor=current_actor(), now=request_time())
     text = _("%(name)s has a seat, and gets a letter about it.", name=seat.person.name)
     flash_people_told([seat.person.email], text)
     return redirect(url_for(".body", slug=request.body.slug))
@@ -49,7 +49,7 @@ def decline_request(request: SeatRequest, form: DeclineForm) -> ResponseReturnVa
         closed = SEAT_REQUEST.why_closed("decline", request, actor=current_actor())
         return form.page("governance/bodies/decline.html", request=request, closed=closed)
     reason = form.reason.data or ""
-    service.decline(request, reason, actor=current_actor(), now=request_time())
+    service.decline_request(request, reason, actor=current_actor(), now=request_time())
     flash(_("Answered."))
     return redirect(url_for(".body", slug=request.body.slug))
 
@@ -58,6 +58,6 @@ def decline_request(request: SeatRequest, form: DeclineForm) -> ResponseReturnVa
 @allows(policy.withdraws_request, on=seats.request)
 def withdraw_request(request: SeatRequest) -> ResponseReturnValue:
     """Take back that one asked for a seat."""
-    service.withdraw(request, actor=current_actor(), now=request_time())
+    service.withdraw_request(request, actor=current_actor(), now=request_time())
     flash(_("Taken back."))
     return redirect(url_for(".bodies"))

@@ -2,8 +2,7 @@
 
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
-from flask_babel import gettext as _
-from flask_babel import ngettext
+from flask_babel import gettext as _, ngettext
 
 from portal.governance.blueprint import bp
 from portal.governance.bodies import policy
@@ -11,8 +10,7 @@ from portal.governance.bodies.forms import EditBodyForm, LetterForm, NewBodyForm
 from portal.governance.bodies.panels import of_body
 from portal.governance.bodies.queries import bodies as queries
 from portal.governance.bodies.queries.seats import has_people
-from portal.governance.bodies.service import bodies as service
-from portal.governance.bodies.service import letters
+from portal.governance.bodies.service import bodies as service, letters
 from portal.models import Actor, Body, BodyKind
 from portal.web.access import (
     allows,

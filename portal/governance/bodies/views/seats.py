@@ -9,8 +9,7 @@ from portal.governance.bodies import policy
 from portal.governance.bodies.forms import AppointForm, NextTermForm, RulesForm
 from portal.governance.bodies.queries import bodies, seats
 from portal.governance.bodies.rules import is_past
-from portal.governance.bodies.service import seats as service
-from portal.governance.bodies.service import wrong_terms
+from portal.governance.bodies.service import seats as service, wrong_terms
 from portal.governance.bodies.service.deputies import continuations
 from portal.governance.bodies.service.successions import require_still_member
 from portal.models import Body, BodySeat
@@ -26,7 +25,7 @@ def appoint(body: Body, form: AppointForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("governance/bodies/appoint.html", body=body)
     actor, now = current_actor(), request_time()
-    seat = service.appoint(body, form.invitee(), form.terms(), actor=actor, now=now)
+    seat = service.appoint_holder(body, form.invitee(), form.terms(), actor=actor, now=now)
     flash_new(seat)
     warn_if_unconfirmed(form.organisation.found)
     if reason := service.why_inactive(seat, now=now):

@@ -5,16 +5,14 @@ from typing import Any, Self
 from uuid import UUID
 
 from flask import request
-from flask_babel import gettext
-from flask_babel import lazy_gettext as _
+from flask_babel import gettext, lazy_gettext as _
 from sqlalchemy import Row
 from wtforms import HiddenField
 from wtforms.fields import SelectChoice
 
 from portal.governance.bodies.namesakes import name_people
 from portal.governance.meetings.forms.fields import as_id
-from portal.governance.meetings.queries import meetings as queries
-from portal.governance.meetings.queries import members as member_queries
+from portal.governance.meetings.queries import meetings as queries, members as member_queries
 from portal.governance.meetings.queries.minutes import attendances
 from portal.models import BodyMeeting, Presence
 from portal.platform.auth.who import request_time

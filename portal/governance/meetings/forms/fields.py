@@ -3,8 +3,7 @@
 from collections.abc import Iterable, Sequence
 from uuid import UUID
 
-from flask_babel import LazyString
-from flask_babel import lazy_gettext as _
+from flask_babel import LazyString, lazy_gettext as _
 from wtforms import SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, Optional

@@ -14,10 +14,10 @@ from portal.governance.bodies.queries.seats import select_people
 from portal.governance.meetings import rules
 from portal.governance.meetings.queries.meetings import (
     SeatAttendance,
+    counted_seats as people_at,
     people_expected,
     people_who_stepped_out,
 )
-from portal.governance.meetings.queries.meetings import counted_seats as people_at
 from portal.governance.meetings.rules import Quorum
 from portal.models import (
     Actor,

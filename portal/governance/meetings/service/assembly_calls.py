@@ -34,7 +34,9 @@ def was_called(meeting: BodyMeeting) -> ColumnElement[bool]:
     return calls.limit(1).scalar_subquery().is_not(None)
 
 
-def invite(meeting: BodyMeeting, people: Iterable[Person], *, now: datetime) -> Sequence[Letter]:
+def invite_representatives(
+    meeting: BodyMeeting, people: Iterable[Person], *, now: datetime
+) -> Sequence[Letter]:
     """Note that people are called, and return their letters."""
     invitees, rule = list(people), assembly_rule(meeting)
     db.session.add_all(Reminder(subject_id=each.id, rule=rule, sent_at=now) for each in invitees)
@@ -66,7 +68,7 @@ def call_newcomers(meeting: BodyMeeting, *, now: datetime) -> None:
     """Call those who have come to represent a member since the others were called."""
     if people := newcomers(meeting, now=now):
         renew_entry(meeting, now=now)
-        mail.queue(*invite(meeting, people, now=now))
+        mail.queue(*invite_representatives(meeting, people, now=now))
 
 
 def release_leavers(meeting: BodyMeeting, *, now: datetime) -> None:

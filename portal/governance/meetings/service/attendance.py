@@ -21,7 +21,7 @@ from portal.governance.meetings.queries.members import (
     own_members,
 )
 from portal.governance.meetings.queries.minutes import has_stepped_out
-from portal.governance.meetings.service.calls import call, renew_entry
+from portal.governance.meetings.service.calls import call_people, renew_entry
 from portal.governance.meetings.service.corrected_seats import align_attendance
 from portal.governance.meetings.service.items import OPEN
 from portal.governance.meetings.service.letters import release_deputies
@@ -47,7 +47,7 @@ NOBODY = Sentence(N_("Nobody with this address acts for a member."))
 TOO_LATE = Sentence(N_("The minutes are written. Ask the secretary to open them again."))
 
 
-def answer(
+def answer_call(
     meeting: BodyMeeting,
     presence: Presence,
     *,
@@ -89,7 +89,7 @@ def save_answer(
     invitees = queries.people_expected(meeting, now=now)
     if invitees != before:
         renew_entry(meeting, now=now)
-        call(meeting, [person for person in invitees if person not in before], now=now)
+        call_people(meeting, [person for person in invitees if person not in before], now=now)
         release_deputies(meeting, before, now=now)
 
 
@@ -121,11 +121,11 @@ def save_attendance(
     align_attendance(meeting, now=now)
     for place in queries.counted_seats(meeting, that_day=True, now=now):
         if place.seat.id in presence_by_seat:
-            note(meeting, place, presence_by_seat[place.seat.id])
+            note_presence(meeting, place, presence_by_seat[place.seat.id])
     audit.record(MeetingAction.ATTENDANCE_SAVED, meeting, actor=actor, now=now)
 
 
-def note(meeting: BodyMeeting, place: SeatAttendance, presence: Presence) -> None:
+def note_presence(meeting: BodyMeeting, place: SeatAttendance, presence: Presence) -> None:
     """Save whether somebody attended; one seated later that day is not marked absent."""
     if presence is Presence.PRESENT or not place.began_later(meeting):
         save_presence(meeting, place, presence)
@@ -199,7 +199,7 @@ def find_representative(meeting: BodyMeeting, address: str, *, now: datetime) ->
     return person.id
 
 
-def readmit(item: AgendaItem, person_id: UUID, *, actor: Actor, now: datetime) -> None:
+def readmit_to_item(item: AgendaItem, person_id: UUID, *, actor: Actor, now: datetime) -> None:
     """Let somebody back into an item. Who stepped out does not see it, and cannot do so."""
     if not policy.prepares_item(actor, item):
         raise NotAllowed

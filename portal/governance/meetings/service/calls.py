@@ -38,7 +38,7 @@ def called_people(meeting: BodyMeeting) -> Sequence[Person]:
     return db.session.scalars(people.order_by(Person.id)).all()
 
 
-def call(meeting: BodyMeeting, people: Iterable[Person], *, now: datetime) -> None:
+def call_people(meeting: BodyMeeting, people: Iterable[Person], *, now: datetime) -> None:
     """Call people to a meeting, each once: also whoever has another seat or term since."""
     rule, called = call_rule(meeting), called_ids(meeting)
     new = [person for person in people if person.id not in called]

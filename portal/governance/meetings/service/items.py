@@ -58,7 +58,7 @@ class ItemWords:
     proposal: str = ""
 
 
-def add(
+def add_item(
     meeting: BodyMeeting,
     words: ItemWords,
     *,
@@ -148,7 +148,7 @@ def require_not_dropped(item: AgendaItem) -> None:
         raise Refused(DROPPED)
 
 
-def edit(
+def edit_item(
     item: AgendaItem,
     words: ItemWords,
     *,
@@ -233,7 +233,7 @@ def was_called_to(item: AgendaItem) -> bool:
     return item.meeting.called_at is not None and item.created_at < item.meeting.starts_at
 
 
-def remove(item: AgendaItem, *, actor: Actor, now: datetime) -> None:
+def remove_item(item: AgendaItem, *, actor: Actor, now: datetime) -> None:
     """Take an item that nobody was called to off the agenda, with its papers."""
     lock_item(item, actor=actor)
     if was_called_to(item):
@@ -248,7 +248,7 @@ def remove(item: AgendaItem, *, actor: Actor, now: datetime) -> None:
     db.session.delete(item)
 
 
-def drop(item: AgendaItem, reason: str, *, actor: Actor, now: datetime) -> None:
+def drop_item(item: AgendaItem, reason: str, *, actor: Actor, now: datetime) -> None:
     """Drop an item of an agenda that people have. They are told why, and its minutes say it."""
     lock_item(item, actor=actor)
     meeting = item.meeting

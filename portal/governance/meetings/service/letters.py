@@ -21,7 +21,7 @@ from portal.governance.meetings.queries.members import of_members
 from portal.governance.meetings.queries.minutes import latest_minutes
 from portal.governance.meetings.service import assembly_calls
 from portal.governance.meetings.service.calls import (
-    call,
+    call_people,
     call_rule,
     called_ids,
     called_people,
@@ -48,13 +48,13 @@ WRITE = "body_meetings.write"
 MINUTES = "minutes"
 HAD_SEAT = N_("You get this because you had a seat in “%(body)s”.")
 LETTERS = {
-    "called": assembly_calls.invite,
+    "called": assembly_calls.invite_representatives,
     "changed": mails.change_letters,
     "cancelled": mails.cancellation_letters,
 }
 
 
-def writer(
+def letter_writer(
     meeting: BodyMeeting, news: str, *, now: datetime
 ) -> Callable[[Iterable[Person]], Sequence[Letter]]:
     """Return the function that writes the letters of a kind; kinds about an item end in its id."""
@@ -89,12 +89,14 @@ def write_to_people(meeting: BodyMeeting, news: str, *, now: datetime) -> None:
     else:
         people = queries.people_expected(meeting, now=now)
         if news == "called":
-            call(meeting, people, now=now)
+            call_people(meeting, people, now=now)
         elif news == "cancelled":  # also to whoever is between two terms
             everybody = dict.fromkeys((*people, *called_people(meeting)))
-            queue_by_seat(meeting.body, writer(meeting, news, now=now)(list(everybody)), now=now)
+            queue_by_seat(
+                meeting.body, letter_writer(meeting, news, now=now)(list(everybody)), now=now
+            )
         else:
-            mail.queue(*writer(meeting, news, now=now)(people))
+            mail.queue(*letter_writer(meeting, news, now=now)(people))
 
 
 def announce_change(meeting: BodyMeeting, invitees: Sequence[Person], *, now: datetime) -> None:
@@ -105,7 +107,7 @@ def announce_change(meeting: BodyMeeting, invitees: Sequence[Person], *, now: da
         return
     expected = queries.people_expected(meeting, now=now)
     mail.queue(*mails.change_letters(meeting, [p for p in expected if p in invitees], now=now))
-    call(meeting, [person for person in expected if person not in invitees], now=now)
+    call_people(meeting, [person for person in expected if person not in invitees], now=now)
 
 
 def forget_unreached(meeting: BodyMeeting, *, now: datetime) -> None:
@@ -200,7 +202,7 @@ def update_deputies(meeting: BodyMeeting, *, now: datetime) -> None:
     missing = [each for each in uncalled if calls_are_known or each in deputies]
     if spared or missing:
         renew_entry(meeting, now=now)
-        call(meeting, missing, now=now)
+        call_people(meeting, missing, now=now)
         release_deputies(meeting, spared, now=now)
 
 
@@ -233,7 +235,7 @@ def write_to_members(
         return
     last = write_to_next(
         select_readers(meeting, news, now=now),
-        writer(meeting, news, now=now),
+        letter_writer(meeting, news, now=now),
         subject_id=id,
         news=f"{news}:{version}",
         after=after,

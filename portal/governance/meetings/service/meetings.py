@@ -17,8 +17,11 @@ from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries.members import count_electorate
 from portal.governance.meetings.queries.minutes import latest_minutes
 from portal.governance.meetings.rules import NOT_HELD_YET
-from portal.governance.meetings.service.calls import call as call_people
-from portal.governance.meetings.service.calls import called_ids, renew_entry
+from portal.governance.meetings.service.calls import (
+    call_people as call_people,
+    called_ids,
+    renew_entry,
+)
 from portal.governance.meetings.service.corrected_seats import align_attendance
 from portal.governance.meetings.service.letters import (
     announce_change,
@@ -69,7 +72,9 @@ class MeetingFacts:
     link: str = ""
 
 
-def plan(body: Body, facts: MeetingFacts, *, key: UUID, actor: Actor, now: datetime) -> BodyMeeting:
+def plan_meeting(
+    body: Body, facts: MeetingFacts, *, key: UUID, actor: Actor, now: datetime
+) -> BodyMeeting:
     """Plan a meeting under a key; sent twice, it is planned once. Nobody is written to yet."""
     if not policy.plans_meetings(actor, body):
         raise NotAllowed
@@ -85,7 +90,7 @@ def plan(body: Body, facts: MeetingFacts, *, key: UUID, actor: Actor, now: datet
     return meeting
 
 
-def enter(
+def enter_past_meeting(
     body: Body, facts: MeetingFacts, *, call_note: str, key: UUID, actor: Actor, now: datetime
 ) -> BodyMeeting:
     """Enter a past meeting and how it was called (`call_note`); idempotent by key."""
@@ -127,7 +132,7 @@ def check_time(facts: MeetingFacts, *, is_past: bool, now: datetime) -> None:
         raise Mistake("starts_at", TOO_LATE if is_past else TOO_EARLY)
 
 
-def edit(
+def edit_meeting(
     meeting: BodyMeeting,
     facts: MeetingFacts,
     *,
@@ -224,7 +229,7 @@ def why_not_editable(meeting: BodyMeeting, *, now: datetime) -> Sentence | None:
     return OVER if meeting.state not in open_states or has_begun else None
 
 
-def call(meeting: BodyMeeting, *, reason: str, actor: Actor, now: datetime) -> None:
+def call_meeting(meeting: BodyMeeting, *, reason: str, actor: Actor, now: datetime) -> None:
     """Call a meeting: everybody gets the agenda and an entry for their calendar.
 
     Later than the body asks for it needs a reason, which everybody reads.
@@ -275,7 +280,7 @@ def transfer_earlier_answer(meeting: BodyMeeting, seat: BodySeat) -> bool:
     return bool(earlier)
 
 
-def cancel(meeting: BodyMeeting, *, reason: str, actor: Actor, now: datetime) -> None:
+def cancel_meeting(meeting: BodyMeeting, *, reason: str, actor: Actor, now: datetime) -> None:
     """Cancel a meeting; who was called is told, and calendars strike it out.
 
     Once it has begun, that is to say why it did not take place.

@@ -13,8 +13,7 @@ from portal.governance.bodies.queries.seats import select_people
 from portal.governance.meetings import rules
 from portal.governance.meetings.audit_actions import MeetingAction
 from portal.governance.meetings.mails import minutes as letters
-from portal.governance.meetings.queries import approval
-from portal.governance.meetings.queries import meetings as queries
+from portal.governance.meetings.queries import approval, meetings as queries
 from portal.governance.meetings.queries.meetings import counted_seats
 from portal.governance.meetings.queries.members import (
     count_quorum,
@@ -78,7 +77,9 @@ def require_held(meeting: BodyMeeting) -> None:
         raise Refused(NOT_HELD if meeting.state is BodyMeetingState.CALLED else NOT_WAITING)
 
 
-def write(item: AgendaItem, text: str, *, version: int | None, actor: Actor, now: datetime) -> None:
+def write_item_minutes(
+    item: AgendaItem, text: str, *, version: int | None, actor: Actor, now: datetime
+) -> None:
     """Write what the minutes say of an item."""
     require_held(item.meeting)
     lock(item)
@@ -93,7 +94,7 @@ def require_read(meeting: BodyMeeting, seen: str | None, *, actor: Actor) -> Non
         raise Refused(CHANGED)
 
 
-def send(
+def send_minutes(
     meeting: BodyMeeting, *, seen: str | None = None, actor: Actor, now: datetime
 ) -> MeetingMinutes:
     """Freeze the minutes as they are, and ask those who were there to approve them."""
@@ -355,7 +356,7 @@ def own_answers(
     return [*own, *unanswered]
 
 
-def approve(
+def approve_minutes(
     meeting: BodyMeeting, *, read_number: int | None = None, actor: Actor, now: datetime
 ) -> None:
     """Approve the minutes. When everybody has who was there with a vote, they are approved.
@@ -407,7 +408,7 @@ def close_approval(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> None
     audit.record(MeetingAction.MINUTES_SETTLED, meeting, actor=actor, now=now)
 
 
-def reopen(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> None:
+def reopen_minutes(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> None:
     """Open minutes to be corrected. What was sent stays, and is read until the next is sent."""
     lock(meeting)
     MEETING.make("reopen", meeting, actor=actor, now=now)

@@ -15,8 +15,7 @@ from portal.governance.letters import recipients_among
 from portal.governance.meetings import policy, rules
 from portal.governance.meetings.audit_actions import ResolutionAction
 from portal.governance.meetings.mails import resolutions as letters
-from portal.governance.meetings.queries import meetings as meeting_queries
-from portal.governance.meetings.queries import resolutions as queries
+from portal.governance.meetings.queries import meetings as meeting_queries, resolutions as queries
 from portal.governance.meetings.queries.members import votes_on
 from portal.governance.meetings.queries.minutes import has_stepped_out
 from portal.governance.meetings.rules import DECISIONS, came_too_late
@@ -97,7 +96,7 @@ class ResolutionWords:
     due_on: date | None = None
 
 
-def resolve(
+def resolve_item(
     item: AgendaItem,
     words: ResolutionWords,
     *,
@@ -136,7 +135,7 @@ def resolve(
     check_follow_up(words, decided_on=on)
     require_voters(there.seats, votes, vote_of=there.vote_of)
     resolution = Resolution(id=key, item_id=item.id, decided_on=on)
-    write(resolution, item.meeting.body, words, replaces=replaces, actor=actor, now=now)
+    add_resolution(resolution, item.meeting.body, words, replaces=replaces, actor=actor, now=now)
     for vote in votes:
         answer = WrittenAnswer(
             resolution=resolution, answered_at=now, created_at=now, **asdict(vote)
@@ -189,7 +188,7 @@ def check_follow_up(words: ResolutionWords, *, decided_on: date) -> None:
         raise Mistake("owner_id", WHO)
 
 
-def write(
+def add_resolution(
     resolution: Resolution,
     body: Body,
     words: ResolutionWords,
@@ -205,7 +204,7 @@ def write(
         corrects = resolution.item_id is not None and replaces.item_id == resolution.item_id
         if words.outcome is not ResolutionOutcome.ADOPTED and not corrects:
             raise Mistake("replaces_id", NOT_ADOPTED)
-        dropped = replace(replaces, resolution, now=now)
+        dropped = supersede_resolution(replaces, resolution, now=now)
     resolution.number = next_number(resolution.decided_on.year)
     resolution.body_id, resolution.created_at = body.id, now
     resolution.title, resolution.text = words.title, words.text
@@ -255,7 +254,7 @@ def require_replaceable(id: UUID | None, body: Body, *, actor: Actor) -> None:
         require_in_force(old)
 
 
-def replace(old: Resolution, new: Resolution, *, now: datetime) -> FollowUp | None:
+def supersede_resolution(old: Resolution, new: Resolution, *, now: datetime) -> FollowUp | None:
     """Let a new resolution supersede an earlier one; return the follow-up that lapses.
 
     The words of the earlier one stay. Refuses one that was replaced. The new one is not kept yet:
@@ -266,7 +265,7 @@ def replace(old: Resolution, new: Resolution, *, now: datetime) -> FollowUp | No
     follow_up = queries.follow_up_of(old)
     dropped = follow_up if follow_up and follow_up.state is FollowUpState.OPEN else None
     if dropped:
-        close(dropped, "drop", actor=PORTAL, now=now)
+        close_follow_up(dropped, "drop", actor=PORTAL, now=now)
     new.supersedes_id = old.id
     return dropped
 
@@ -335,7 +334,7 @@ def require_impartial(resolution: Resolution, *, actor: Actor) -> None:
         raise NotAllowed(HAS_INTEREST)
 
 
-def entrust(
+def reassign_follow_up(
     resolution: Resolution,
     owner_id: UUID,
     due_on: date | None,
@@ -370,23 +369,23 @@ def entrust(
         notify_owner(follow_up, actor=actor, now=now)
 
 
-def finish(follow_up: FollowUp, *, note: str, actor: Actor, now: datetime) -> None:
+def finish_follow_up(follow_up: FollowUp, *, note: str, actor: Actor, now: datetime) -> None:
     """Say that what a resolution asks for is done."""
     require_impartial(follow_up.resolution, actor=actor)
-    close(follow_up, "finish", actor=actor, now=now)
+    close_follow_up(follow_up, "finish", actor=actor, now=now)
     follow_up.note = note
     audit.record(ResolutionAction.DONE, follow_up.resolution, actor=actor, now=now)
 
 
-def drop(follow_up: FollowUp, *, actor: Actor, now: datetime) -> None:
+def drop_follow_up(follow_up: FollowUp, *, actor: Actor, now: datetime) -> None:
     """Say that what a resolution asks for is no longer needed."""
     require_impartial(follow_up.resolution, actor=actor)
-    close(follow_up, "drop", actor=actor, now=now)
+    close_follow_up(follow_up, "drop", actor=actor, now=now)
     notify_former_owner(follow_up, actor=actor, now=now)
     audit.record(ResolutionAction.DROPPED, follow_up.resolution, actor=actor, now=now)
 
 
-def close(follow_up: FollowUp, move: str, *, actor: Actor, now: datetime) -> None:
+def close_follow_up(follow_up: FollowUp, move: str, *, actor: Actor, now: datetime) -> None:
     """Close what is to be done, under a lock."""
     lock(follow_up)
     with db.session.no_autoflush:  # state and time must be saved together
@@ -394,7 +393,7 @@ def close(follow_up: FollowUp, move: str, *, actor: Actor, now: datetime) -> Non
         follow_up.closed_at = now
 
 
-def reopen(follow_up: FollowUp, *, actor: Actor, now: datetime) -> None:
+def reopen_follow_up(follow_up: FollowUp, *, actor: Actor, now: datetime) -> None:
     """Say that something is to be done after all, while its resolution holds."""
     require_impartial(follow_up.resolution, actor=actor)
     lock(follow_up.resolution)

@@ -20,11 +20,11 @@ from portal.governance.meetings.queries.resolutions import people_who_left
 from portal.governance.meetings.service.letters import queue_by_seat
 from portal.governance.meetings.service.resolutions import (
     ResolutionWords,
+    add_resolution as write_resolution,
     check_follow_up,
     choose_replaced,
     require_replaceable,
 )
-from portal.governance.meetings.service.resolutions import write as write_resolution
 from portal.governance.meetings.workflow import WRITTEN
 from portal.models import (
     PORTAL,
@@ -68,7 +68,7 @@ class Proposal:
     replaces_id: UUID | None = None
 
 
-def propose(
+def propose_in_writing(
     body: Body,
     proposal: Proposal,
     *,
@@ -110,11 +110,11 @@ def propose(
         kind = WrittenProcedure.__tablename__
         files.store_upload(paper, owner_type=kind, owner_id=procedure.id, actor=actor)
     audit.record(ResolutionAction.PROPOSED, procedure, actor=actor, now=now)
-    ask(procedure, [seat.person for seat in voters], now=now)
+    ask_voters(procedure, [seat.person for seat in voters], now=now)
     return procedure
 
 
-def ask(procedure: WrittenProcedure, people: Iterable[Person], *, now: datetime) -> None:
+def ask_voters(procedure: WrittenProcedure, people: Iterable[Person], *, now: datetime) -> None:
     """Ask people for their answer, each once: also whoever has another seat or term since."""
     rule = f"asked:{procedure.id}"
     notified_ids = set(db.session.scalars(select(Reminder.subject_id).where(Reminder.rule == rule)))
@@ -130,7 +130,7 @@ def ask_newcomer(seat: BodySeat, *, now: datetime) -> None:
     for procedure in queries.open_procedures(seat.body_id, now=now):
         votes = seat.id in {each.id for each in queries.voters(procedure, now=now)}
         if votes and seat.person_id not in queries.answers(procedure):
-            ask(procedure, [seat.person], now=now)
+            ask_voters(procedure, [seat.person], now=now)
 
 
 def ask_late_voters(id: UUID, *, now: datetime) -> None:
@@ -140,7 +140,9 @@ def ask_late_voters(id: UUID, *, now: datetime) -> None:
     if procedure.state is WrittenState.OPEN:
         answered = queries.answers(procedure)
         voters = queries.voters(procedure, now=now)
-        ask(procedure, [seat.person for seat in voters if seat.person_id not in answered], now=now)
+        ask_voters(
+            procedure, [seat.person for seat in voters if seat.person_id not in answered], now=now
+        )
 
 
 def unaware_of(earlier: Resolution | None) -> Collection[UUID]:
@@ -150,7 +152,7 @@ def unaware_of(earlier: Resolution | None) -> Collection[UUID]:
     return people_who_left(earlier)
 
 
-def answer(
+def answer_proposal(
     procedure: WrittenProcedure,
     choice: WrittenChoice,
     *,
@@ -176,7 +178,7 @@ def answer(
     audit.record(ResolutionAction.ANSWERED, procedure, actor=actor, now=now)
 
 
-def readmit(recusal: WrittenAnswer, *, actor: Actor, now: datetime) -> None:
+def readmit_voter(recusal: WrittenAnswer, *, actor: Actor, now: datetime) -> None:
     """Let somebody who stepped out of a proposal answer it after all."""
     procedure = recusal.procedure
     lock(procedure)
@@ -188,7 +190,7 @@ def readmit(recusal: WrittenAnswer, *, actor: Actor, now: datetime) -> None:
     audit.record(ResolutionAction.LET_BACK, procedure, actor=actor, now=now)
 
 
-def close(
+def close_procedure(
     procedure: WrittenProcedure, *, replaces_id: UUID | None, actor: Actor, now: datetime
 ) -> None:
     """Count the answers: when the time is over, or everybody has answered.
@@ -213,11 +215,11 @@ def close(
     words = words_of(procedure, adopted=result.is_adopted, without=out, now=now)
     named = procedure.replaces if result.is_adopted else None
     old = choose_replaced(named, replaces_id, closes_at=procedure.closes_at)
-    decide(procedure, words, replaces=old, about=counted, actor=actor, now=now)
+    add_written_resolution(procedure, words, replaces=old, about=counted, actor=actor, now=now)
     queue_by_seat(procedure.body, letters.result_letters(procedure, readers, now=now), now=now)
 
 
-def decide(
+def add_written_resolution(
     procedure: WrittenProcedure,
     words: ResolutionWords,
     *,
@@ -269,10 +271,12 @@ def close_when_due(id: UUID, *, now: datetime) -> None:
     procedure = db.session.get_one(WrittenProcedure, id)
     lock(procedure)
     if procedure.state is WrittenState.OPEN:
-        close(procedure, replaces_id=procedure.replaces_id, actor=PORTAL, now=now)
+        close_procedure(procedure, replaces_id=procedure.replaces_id, actor=PORTAL, now=now)
 
 
-def cancel(procedure: WrittenProcedure, *, reason: str, actor: Actor, now: datetime) -> None:
+def cancel_procedure(
+    procedure: WrittenProcedure, *, reason: str, actor: Actor, now: datetime
+) -> None:
     """Take a proposal back with its paper; everybody who was asked reads why."""
     lock(procedure)
     WRITTEN.make("cancel", procedure, actor=actor, now=now)

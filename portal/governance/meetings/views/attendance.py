@@ -26,7 +26,7 @@ def answer_meeting(answer: MeetingAnswer) -> ResponseReturnValue:
     """Say whether one comes: one press."""
     shown = request.form.get("starts_at", type=datetime.fromisoformat)
     actor, now = current_actor(), request_time()
-    service.answer(answer.meeting, answer.presence, starts_at=shown, actor=actor, now=now)
+    service.answer_call(answer.meeting, answer.presence, starts_at=shown, actor=actor, now=now)
     comes = answer.presence is Presence.COMING
     flash(
         _("Thank you. You are expected.") if comes else _("Thank you. The others see it."), "good"
@@ -80,6 +80,6 @@ def step_out(item: AgendaItem, form: StepOutForm) -> ResponseReturnValue:
 def let_back(recusal: Recusal) -> ResponseReturnValue:
     """Let somebody back into an item."""
     item, person_id = recusal.item, recusal.person_id
-    service.readmit(item, person_id, actor=current_actor(), now=request_time())
+    service.readmit_to_item(item, person_id, actor=current_actor(), now=request_time())
     flash(_("They see the papers of this item again."))
     return redirect(url_for("governance.step_out", id=item.id))

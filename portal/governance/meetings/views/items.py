@@ -25,7 +25,7 @@ def add_item(meeting: BodyMeeting, form: NewItemForm) -> ResponseReturnValue:
         closed = service.why_closed(meeting)
         return form.page("governance/meetings/add_item.html", meeting=meeting, closed=closed)
     paper, actor = form.paper.upload, current_actor()
-    item = service.add(
+    item = service.add_item(
         meeting, form.words(), key=form.key.data, paper=paper, actor=actor, now=request_time()
     )
     flash(_("It is on the agenda."), "good")
@@ -44,7 +44,9 @@ def edit_item(item: AgendaItem, form: EditItemForm) -> ResponseReturnValue:
         stays = service.was_called_to(item)
         return form.page(page, item=item, papers=papers, can_drop=can_drop, stays=stays)
     version, paper, actor = form.edited_version.data, form.paper.upload, current_actor()
-    service.edit(item, form.words(), version=version, paper=paper, actor=actor, now=request_time())
+    service.edit_item(
+        item, form.words(), version=version, paper=paper, actor=actor, now=request_time()
+    )
     flash(_("Saved."), "good")
     if warn_of_unreached_about(item) and not paper:
         return redirect_to_meeting(item.meeting)  # the warning stands at its top
@@ -84,7 +86,7 @@ def move_item_up(item: AgendaItem) -> ResponseReturnValue:
 def remove_item(item: AgendaItem) -> ResponseReturnValue:
     """Take an item off the agenda."""
     meeting = item.meeting
-    service.remove(item, actor=current_actor(), now=request_time())
+    service.remove_item(item, actor=current_actor(), now=request_time())
     flash(_("It is off the agenda."))
     return redirect_to_meeting(meeting)
 
@@ -96,7 +98,7 @@ def drop_item(item: AgendaItem, form: DropForm) -> ResponseReturnValue:
     if not form.accepted:
         closed = service.why_not_droppable(item, now=request_time())
         return form.page("governance/meetings/drop_item.html", item=item, closed=closed)
-    service.drop(item, form.reason.data or "", actor=current_actor(), now=request_time())
+    service.drop_item(item, form.reason.data or "", actor=current_actor(), now=request_time())
     flash(_("It is dropped. Everybody who was called is told."))
     if warn_of_unreached_about(item):
         return redirect_to_meeting(item.meeting)

@@ -2,8 +2,7 @@
 
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
-from flask_babel import gettext as _
-from flask_babel import lazy_gettext
+from flask_babel import gettext as _, lazy_gettext
 
 from portal.governance.blueprint import bp
 from portal.governance.meetings import policy, rules
@@ -16,10 +15,12 @@ from portal.governance.meetings.forms.meetings import (
     PlanMeetingForm,
 )
 from portal.governance.meetings.panels import of_unminuted_meeting
-from portal.governance.meetings.queries import approval
-from portal.governance.meetings.queries import meetings as queries
-from portal.governance.meetings.queries import members as member_queries
-from portal.governance.meetings.queries import written_procedures as written_queries
+from portal.governance.meetings.queries import (
+    approval,
+    meetings as queries,
+    members as member_queries,
+    written_procedures as written_queries,
+)
 from portal.governance.meetings.service import meetings as service
 from portal.governance.meetings.views.flashes import warn_of_unreached_invitees
 from portal.governance.meetings.workflow import MEETING
@@ -58,7 +59,7 @@ def plan_meeting(body: Body, form: PlanMeetingForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("governance/meetings/plan.html", body=body)
     key, actor, now = form.key.data, current_actor(), request_time()
-    meeting = service.plan(body, form.facts(), key=key, actor=actor, now=now)
+    meeting = service.plan_meeting(body, form.facts(), key=key, actor=actor, now=now)
     flash(_("The meeting is planned. Put items on the agenda, and call it."), "good")
     return redirect_to_meeting(meeting)
 
@@ -70,7 +71,7 @@ def enter_meeting(body: Body, form: EnterMeetingForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("governance/meetings/enter.html", body=body)
     call_note, key, now = form.called.data or "", form.key.data, request_time()
-    meeting = service.enter(
+    meeting = service.enter_past_meeting(
         body, form.facts(), call_note=call_note, key=key, actor=current_actor(), now=now
     )
     flash(ENTERED, "good")
@@ -122,7 +123,9 @@ def edit_meeting(meeting: BodyMeeting, form: EditMeetingForm) -> ResponseReturnV
         page = "governance/meetings/edit.html"
         return form.page(page, meeting=meeting, panels=panels, closed=closed)
     version, actor, now = form.edited_version.data, current_actor(), request_time()
-    service.edit(meeting, form.facts(), version=version, **form.words(), actor=actor, now=now)
+    service.edit_meeting(
+        meeting, form.facts(), version=version, **form.words(), actor=actor, now=now
+    )
     flash(_("Saved."), "good")
     warn_of_unreached_invitees(meeting)
     return redirect_to_meeting(meeting)
@@ -139,7 +142,7 @@ def call_meeting(meeting: BodyMeeting, form: CallForm) -> ResponseReturnValue:
         closed = MEETING.why_closed("call", meeting, actor=current_actor())
         page = "governance/meetings/call.html"
         return form.page(page, meeting=meeting, late=late, closed=closed, **whom)
-    service.call(meeting, reason=form.reason.data or "", actor=current_actor(), now=now)
+    service.call_meeting(meeting, reason=form.reason.data or "", actor=current_actor(), now=now)
     flash(_("The meeting is called. Everybody gets an e-mail with the agenda."), "good")
     warn_of_unreached_invitees(meeting)
     return redirect_to_meeting(meeting)
@@ -156,7 +159,7 @@ def cancel_meeting(meeting: BodyMeeting, form: CancelForm) -> ResponseReturnValu
         page = "governance/meetings/cancel.html"
         panels = of_unminuted_meeting(meeting, actor=current_actor(), now=now)
         return form.page(page, meeting=meeting, missed=missed, panels=panels, closed=closed)
-    service.cancel(meeting, reason=form.reason.data or "", actor=current_actor(), now=now)
+    service.cancel_meeting(meeting, reason=form.reason.data or "", actor=current_actor(), now=now)
     if missed:
         flash(_("That is written down. Whoever the portal called is told why."))
     else:

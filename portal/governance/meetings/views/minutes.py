@@ -12,13 +12,14 @@ from portal.governance.meetings import policy, rules
 from portal.governance.meetings.documents import write_minutes as write_document
 from portal.governance.meetings.forms.minutes import CorrectionForm, MinutesForm, ResolutionForm
 from portal.governance.meetings.panels import of_meeting
-from portal.governance.meetings.queries import approval
-from portal.governance.meetings.queries import meetings as meeting_queries
-from portal.governance.meetings.queries import minutes as queries
-from portal.governance.meetings.queries import resolutions as resolution_queries
+from portal.governance.meetings.queries import (
+    approval,
+    meetings as meeting_queries,
+    minutes as queries,
+    resolutions as resolution_queries,
+)
 from portal.governance.meetings.queries.members import day_of
-from portal.governance.meetings.service import minutes as service
-from portal.governance.meetings.service import resolutions as resolution_service
+from portal.governance.meetings.service import minutes as service, resolutions as resolution_service
 from portal.governance.meetings.views.items import to_meeting
 from portal.governance.meetings.views.meetings import redirect_to_meeting
 from portal.governance.meetings.workflow import MEETING
@@ -44,7 +45,7 @@ def write_minutes(item: AgendaItem, form: MinutesForm) -> ResponseReturnValue:
             "governance/meetings/write_minutes.html", item=item, corrections=corrections
         )
     text, version, actor = form.minutes_text.data or "", form.edited_version.data, current_actor()
-    service.write(item, text, version=version, actor=actor, now=request_time())
+    service.write_item_minutes(item, text, version=version, actor=actor, now=request_time())
     flash(_("Saved."), "good")
     return redirect(to_meeting(item))
 
@@ -61,7 +62,7 @@ def resolve(item: AgendaItem, form: ResolutionForm) -> ResponseReturnValue:
         "replaces": form.replaces,
         "seen_numbers": form.resolved.data,
     }
-    resolution = resolution_service.resolve(
+    resolution = resolution_service.resolve_item(
         item,
         form.words(),
         **arguments,
@@ -86,7 +87,7 @@ def flash_resolved(resolution: Resolution) -> None:
 def send_minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     """Send the minutes to those who were there."""
     now = request_time()
-    service.send(meeting, seen=request.form.get("seen"), actor=current_actor(), now=now)
+    service.send_minutes(meeting, seen=request.form.get("seen"), actor=current_actor(), now=now)
     if not service.is_deserted(meeting, now=now):
         flash(_("The minutes are sent. Those who were there approve them."), "good")
     else:
@@ -176,7 +177,9 @@ def minutes_document(meeting: BodyMeeting) -> ResponseReturnValue:
 def approve_minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     """Approve the minutes as somebody who was there."""
     read_number = request.form.get("number", type=int)
-    service.approve(meeting, read_number=read_number, actor=current_actor(), now=request_time())
+    service.approve_minutes(
+        meeting, read_number=read_number, actor=current_actor(), now=request_time()
+    )
     flash(_("Thank you. You have approved the minutes."), "good")
     if not policy.sits_in_body(current_actor(), meeting):
         return redirect(url_for("site.desk"))  # approved minutes are for those who sit there
@@ -208,6 +211,6 @@ def finalise_minutes(meeting: BodyMeeting) -> ResponseReturnValue:
 @allows(policy.prepares_business, on=meeting_queries.meeting)
 def reopen_minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     """Open the minutes to be corrected."""
-    service.reopen(meeting, actor=current_actor(), now=request_time())
+    service.reopen_minutes(meeting, actor=current_actor(), now=request_time())
     flash(_("Correct the minutes, and send them again. Until then the last ones count."))
     return redirect_to_meeting(meeting)

@@ -115,7 +115,7 @@ def entrust_resolution(resolution: Resolution, form: OwnerForm) -> ResponseRetur
         return form.page("governance/resolutions/owner.html", resolution=resolution, closed=closed)
     owner_id, due_on, version = form.owner_id.data, form.due_on.data, form.edited_version.data
     actor, now = current_actor(), request_time()
-    service.entrust(resolution, owner_id, due_on, version=version, actor=actor, now=now)
+    service.reassign_follow_up(resolution, owner_id, due_on, version=version, actor=actor, now=now)
     flash(_("Saved."), "good")
     return redirect(url_for("governance.resolution", id=resolution.id))
 
@@ -129,7 +129,7 @@ def finish_follow_up(follow_up: FollowUp, form: FinishForm) -> ResponseReturnVal
         closed = FOLLOW_UP.why_closed("finish", follow_up, actor=current_actor())
         return form.page("governance/resolutions/done.html", follow_up=follow_up, closed=closed)
     note, actor = form.note.data or "", current_actor()
-    service.finish(follow_up, note=note, actor=actor, now=request_time())
+    service.finish_follow_up(follow_up, note=note, actor=actor, now=request_time())
     flash(_("Thank you. It is off your desk."), "good")
     return redirect_to_resolution(follow_up)
 
@@ -138,7 +138,7 @@ def finish_follow_up(follow_up: FollowUp, form: FinishForm) -> ResponseReturnVal
 @allows(policy.drops_follow_up, on=queries.follow_up)
 def drop_follow_up(follow_up: FollowUp) -> ResponseReturnValue:
     """Say that nobody has to do it any more."""
-    service.drop(follow_up, actor=current_actor(), now=request_time())
+    service.drop_follow_up(follow_up, actor=current_actor(), now=request_time())
     flash(_("Nobody has to do it any more."))
     return redirect_to_resolution(follow_up)
 
@@ -147,6 +147,6 @@ def drop_follow_up(follow_up: FollowUp) -> ResponseReturnValue:
 @allows(policy.handles_follow_up, on=queries.follow_up)
 def reopen_follow_up(follow_up: FollowUp) -> ResponseReturnValue:
     """Say that it is to be done after all."""
-    service.reopen(follow_up, actor=current_actor(), now=request_time())
+    service.reopen_follow_up(follow_up, actor=current_actor(), now=request_time())
     flash(_("It is to be done after all."))
     return redirect_to_resolution(follow_up)

@@ -9,8 +9,10 @@ from portal.governance.meetings import policy, rules
 from portal.governance.meetings.forms.meetings import CancelForm
 from portal.governance.meetings.forms.replacement import ReplacedForm
 from portal.governance.meetings.forms.written_procedures import AnswerForm, ProposalForm
-from portal.governance.meetings.queries import meetings as meeting_queries
-from portal.governance.meetings.queries import written_procedures as queries
+from portal.governance.meetings.queries import (
+    meetings as meeting_queries,
+    written_procedures as queries,
+)
 from portal.governance.meetings.queries.resolutions import is_readable
 from portal.governance.meetings.service import written_procedures as service
 from portal.governance.meetings.views.flashes import warn_of_unreached_voters
@@ -39,7 +41,7 @@ def propose_in_writing(body: Body, form: ProposalForm) -> ResponseReturnValue:
         anybody = queries.has_voters(body, now=request_time())
         return form.page("governance/written/propose.html", body=body, anybody=anybody)
     key, paper, actor = form.key.data, form.paper.upload, current_actor()
-    procedure = service.propose(
+    procedure = service.propose_in_writing(
         body, form.to_proposal(), key=key, paper=paper, actor=actor, now=request_time()
     )
     flash(_("The proposal is sent to everybody who has a vote."), "good")
@@ -90,7 +92,7 @@ def answer_in_writing(procedure: WrittenProcedure, form: AnswerForm) -> Response
         page = "governance/written/answer.html"
         return form.page(page, procedure=procedure, reads_earlier=reads)
     choice, comment = form.choice.data, form.comment.data or ""
-    service.answer(procedure, choice, comment=comment, actor=actor, now=request_time())
+    service.answer_proposal(procedure, choice, comment=comment, actor=actor, now=request_time())
     if choice is WrittenChoice.STEPPED_OUT:
         flash(_("You have stepped out."))
         return redirect_to_procedure(procedure)
@@ -103,7 +105,7 @@ def answer_in_writing(procedure: WrittenProcedure, form: AnswerForm) -> Response
 def let_back_in_writing(recusal: WrittenAnswer) -> ResponseReturnValue:
     """Let somebody who stepped out of a proposal answer it after all."""
     procedure = recusal.procedure
-    service.readmit(recusal, actor=current_actor(), now=request_time())
+    service.readmit_voter(recusal, actor=current_actor(), now=request_time())
     flash(_("They see the proposal again, and can answer it."))
     return redirect_to_procedure(procedure)
 
@@ -122,7 +124,7 @@ def close_procedure(procedure: WrittenProcedure, form: ReplacedForm) -> Response
             back=back,
         )
     replaces_id, actor = form.replaces_id.data, current_actor()
-    service.close(procedure, replaces_id=replaces_id, actor=actor, now=request_time())
+    service.close_procedure(procedure, replaces_id=replaces_id, actor=actor, now=request_time())
     return redirect_to_procedure(procedure)
 
 
@@ -134,7 +136,7 @@ def cancel_procedure(procedure: WrittenProcedure, form: CancelForm) -> ResponseR
         closed = WRITTEN.why_closed("cancel", procedure, actor=current_actor())
         return form.page("governance/written/cancel.html", procedure=procedure, closed=closed)
     reason, actor = form.reason.data or "", current_actor()
-    service.cancel(procedure, reason=reason, actor=actor, now=request_time())
+    service.cancel_procedure(procedure, reason=reason, actor=actor, now=request_time())
     flash(_("The proposal is taken back. Everybody who was asked is told."))
     warn_of_unreached_voters(procedure)
     return redirect_to_procedure(procedure)

@@ -5,8 +5,7 @@ from typing import Self
 from uuid import UUID
 
 from flask import request
-from flask_babel import gettext
-from flask_babel import lazy_gettext as _
+from flask_babel import gettext, lazy_gettext as _
 from wtforms import BooleanField, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Optional, ValidationError
@@ -15,8 +14,10 @@ from wtforms.widgets import CheckboxInput, ListWidget
 from portal.core.errors import require_found
 from portal.core.wording import Bilingual
 from portal.governance.strategy.forms.texts import LINE, TextsForm
-from portal.governance.strategy.queries import consultations as queries
-from portal.governance.strategy.queries import strategies as strategy_queries
+from portal.governance.strategy.queries import (
+    consultations as queries,
+    strategies as strategy_queries,
+)
 from portal.governance.strategy.service.consultations import (
     ACTION,
     AIM,

@@ -3,8 +3,7 @@
 from typing import Self
 from uuid import UUID
 
-from flask_babel import gettext
-from flask_babel import lazy_gettext as _
+from flask_babel import gettext, lazy_gettext as _
 from wtforms import SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import (

@@ -48,7 +48,7 @@ def take_back_adoption(strategy: Strategy, reason: str, *, actor: Actor, now: da
         audit.record(StrategyAuditAction.RESTORED, former, actor=actor, now=now, about=again)
         notify_new_owners(strategy, former, actor=actor, now=now)
     for response in notified_responses(strategy):
-        responses.correct(response, now=now)
+        responses.correct_outcome_letters(response, now=now)
 
 
 def why_final(strategy: Strategy) -> Sentence | None:

@@ -14,7 +14,7 @@ from portal.governance.strategy import rules
 from portal.governance.strategy.audit_actions import ConsultationAuditAction
 from portal.governance.strategy.queries import consultations as queries
 from portal.governance.strategy.service import responses
-from portal.governance.strategy.service.strategies import Texts, change, renumber
+from portal.governance.strategy.service.strategies import Texts, renumber_parts, store_terms
 from portal.governance.strategy.workflow import CONSULTATION
 from portal.models import (
     Actor,
@@ -155,7 +155,7 @@ def edit_consultation(
         consultation.asked_count = consultation.answered_count = None
         if terms.closes_on > rules.local_day(now=now) + rules.REMINDED_BEFORE:
             responses.forget_reminders(consultation)
-    change(consultation, terms)
+    store_terms(consultation, terms)
     consultation.bodies = [*bodies]
     bump_version(consultation)
     if rules.is_open(consultation, now=now):
@@ -238,7 +238,7 @@ def add_question(
     question = ConsultationQuestion(
         id=key or uuid7(), consultation_id=consultation.id, **asdict(terms)
     )
-    renumber(consultation.questions, placing=question)
+    renumber_parts(consultation.questions, placing=question)
     db.session.add(question)
     audit.record(ConsultationAuditAction.EDITED, consultation, actor=actor, now=now)
     return question
@@ -258,9 +258,9 @@ def edit_question(
     require_draft(question.consultation)
     require_one_satisfaction(question.consultation, terms, but=question)
     in_order = list(question.consultation.questions)
-    change(question, terms)
+    store_terms(question, terms)
     if question.position != stored_values["position"]:
-        renumber(in_order, placing=question)
+        renumber_parts(in_order, placing=question)
     audit.record(ConsultationAuditAction.EDITED, question.consultation, actor=actor, now=now)
 
 
@@ -291,7 +291,7 @@ def remove_question(question: ConsultationQuestion, *, actor: Actor, now: dateti
     """Leave out a question of a draft."""
     consultation = question.consultation
     require_draft(consultation)
-    renumber([each for each in consultation.questions if each is not question])
+    renumber_parts([each for each in consultation.questions if each is not question])
     db.session.delete(question)
     audit.record(ConsultationAuditAction.EDITED, consultation, actor=actor, now=now)
 
@@ -306,7 +306,7 @@ def discard_consultation(consultation: Consultation, *, actor: Actor, now: datet
     db.session.delete(consultation)
 
 
-def publish(
+def publish_consultation(
     consultation: Consultation, *, seen: str | None = None, actor: Actor, now: datetime
 ) -> None:
     """Announce a consultation, unless it changed since it was `seen`.

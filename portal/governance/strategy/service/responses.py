@@ -91,7 +91,7 @@ def lock_response(response: ConsultationResponse) -> None:
     db.session.scalar(query)
 
 
-def answer(
+def save_response(
     response: ConsultationResponse,
     data: ResponseData,
     *,
@@ -232,7 +232,7 @@ def representatives_of(organisation_id: UUID, *, now: datetime) -> Sequence[Pers
     return people_to_notify(organisation_id, speaks, now=now)
 
 
-def invite(response: ConsultationResponse, *, now: datetime) -> None:
+def invite_respondent(response: ConsultationResponse, *, now: datetime) -> None:
     """Send the invitation for a response, once."""
     if response.invited_at is None:
         note_letter(response, invited_at=now)
@@ -240,7 +240,7 @@ def invite(response: ConsultationResponse, *, now: datetime) -> None:
         mail.queue(*(mails.invitation_letter(response, person) for person in people))
 
 
-def remind(response: ConsultationResponse, *, now: datetime) -> None:
+def remind_respondents(response: ConsultationResponse, *, now: datetime) -> None:
     """Remind whoever has not answered, once; nobody whose seat has ended since they were asked."""
     if response.reminded_at is None and response.sent_at is None:
         note_letter(response, reminded_at=now)
@@ -293,7 +293,7 @@ def notify_contributors(response: ConsultationResponse, *, now: datetime) -> Non
             mail.queue(mails.thoughts_answered(response, person, readable=readable))
 
 
-def correct(response: ConsultationResponse, *, now: datetime) -> None:
+def correct_outcome_letters(response: ConsultationResponse, *, now: datetime) -> None:
     """Tell who gave thoughts that what they went into is not adopted after all."""
     people = recipients_of(response, now=now)
     mail.queue(*(mails.correction_letter(response, person) for person in people))

@@ -104,7 +104,7 @@ class ActionTerms(AimTerms):
     target: int | None = None
 
 
-def change(row: Row, terms: Any) -> None:
+def store_terms(row: Row, terms: Any) -> None:
     """Write terms into a row."""
     for name, value in asdict(terms).items():
         setattr(row, name, value)
@@ -160,7 +160,7 @@ def edit_strategy(
     """Change what a version says of itself."""
     require_unfrozen(strategy)
     require_days_within(strategy, terms)
-    edit(strategy, terms, of=strategy, version=version, actor=actor, now=now)
+    edit_part(strategy, terms, of=strategy, version=version, actor=actor, now=now)
 
 
 def require_days_within(strategy: Strategy, terms: StrategyTerms) -> None:
@@ -174,20 +174,20 @@ def require_days_within(strategy: Strategy, terms: StrategyTerms) -> None:
             raise Mistake(field, Sentence(DUE_OUTSIDE, values))
 
 
-def edit(
+def edit_part(
     row: Row, terms: Any, *, of: Strategy, version: int | None, actor: Actor, now: datetime
 ) -> None:
     """Change a part of a version that nobody adopted yet."""
     require_unfrozen(of)
     require_version(row, version, theirs={name: getattr(row, name) for name in asdict(terms)})
     place = getattr(row, "position", None)
-    change(row, terms)
+    store_terms(row, terms)
     if isinstance(row, Part) and row.position != place:
-        renumber(of.aims if isinstance(row, StrategyAim) else row.aim.actions, placing=row)
+        renumber_parts(of.aims if isinstance(row, StrategyAim) else row.aim.actions, placing=row)
     audit.record(StrategyAuditAction.EDITED, of, actor=actor, now=now)
 
 
-def renumber(parts: Iterable[Numbered], *, placing: Numbered | None = None) -> None:
+def renumber_parts(parts: Iterable[Numbered], *, placing: Numbered | None = None) -> None:
     """Number aims, actions or questions from 1 in their order, with one at the place it names."""
     in_order = [part for part in parts if part is not placing]
     if placing and placing.position <= len(in_order):  # the last keeps the number that was typed
@@ -204,7 +204,7 @@ def add_aim(
         return existing
     require_unfrozen(strategy)
     aim = StrategyAim(id=key or uuid7(), strategy_id=strategy.id, **asdict(terms))
-    renumber(strategy.aims, placing=aim)
+    renumber_parts(strategy.aims, placing=aim)
     db.session.add(aim)
     audit.record(StrategyAuditAction.EDITED, strategy, actor=actor, now=now)
     return aim
@@ -218,7 +218,7 @@ def add_action(
         return existing
     require_unfrozen(aim.strategy)
     action = StrategyAction(id=key or uuid7(), aim_id=aim.id, **asdict(terms))
-    renumber(aim.actions, placing=action)
+    renumber_parts(aim.actions, placing=action)
     db.session.add(action)
     audit.record(StrategyAuditAction.EDITED, aim.strategy, actor=actor, now=now)
     return action
@@ -227,7 +227,7 @@ def add_action(
 def remove_aim(aim: StrategyAim, *, actor: Actor, now: datetime) -> None:
     """Take an aim out of a draft, with its actions."""
     require_unfrozen(aim.strategy)
-    renumber([each for each in aim.strategy.aims if each is not aim])
+    renumber_parts([each for each in aim.strategy.aims if each is not aim])
     delete_aim(aim)
     audit.record(StrategyAuditAction.EDITED, aim.strategy, actor=actor, now=now)
 
@@ -236,7 +236,7 @@ def remove_action(action: StrategyAction, *, actor: Actor, now: datetime) -> Non
     """Take an action out of a draft."""
     strategy = action.aim.strategy
     require_unfrozen(strategy)
-    renumber([each for each in action.aim.actions if each is not action])
+    renumber_parts([each for each in action.aim.actions if each is not action])
     delete_action(action)
     audit.record(StrategyAuditAction.EDITED, strategy, actor=actor, now=now)
 
@@ -293,7 +293,7 @@ def discard_strategy(strategy: Strategy, *, actor: Actor, now: datetime) -> None
     db.session.delete(strategy)
 
 
-def propose(strategy: Strategy, *, actor: Actor, now: datetime) -> None:
+def propose_strategy(strategy: Strategy, *, actor: Actor, now: datetime) -> None:
     """Let the audience read a draft before a body adopts it."""
     require_aims(strategy)
     step = STRATEGY.make("propose", strategy, actor=actor, now=now)
@@ -319,7 +319,7 @@ def require_aims(strategy: Strategy, seen: str | None = None) -> None:
         raise Mistake("seen", CHANGED)
 
 
-def adopt(
+def adopt_strategy(
     strategy: Strategy,
     resolution: Resolution,
     *,
@@ -408,7 +408,7 @@ def put_in_force(
     audit.record(StrategyAuditAction.ADOPTED, strategy, actor=actor, now=now, about=about)
 
 
-def share(strategy: Strategy, *, public: bool, actor: Actor, now: datetime) -> None:
+def share_strategy(strategy: Strategy, *, public: bool, actor: Actor, now: datetime) -> None:
     """Let everybody read a version, or members alone."""
     audience = GovernanceAudience.EVERYBODY if public else GovernanceAudience.MEMBERS
     if strategy.audience is not audience:

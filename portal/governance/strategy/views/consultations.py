@@ -168,7 +168,7 @@ def discard_consultation(consultation: Consultation) -> ResponseReturnValue:
 def publish_consultation(consultation: Consultation) -> ResponseReturnValue:
     """Announce a consultation."""
     seen = request.form.get("seen")
-    service.publish(consultation, seen=seen, actor=current_actor(), now=request_time())
+    service.publish_consultation(consultation, seen=seen, actor=current_actor(), now=request_time())
     flash(_("It is published. Whoever is asked gets a letter when it opens."), "good")
     return back_to(consultation)
 

@@ -33,7 +33,7 @@ def consultation_response(
         return render_template(page, response=response, answers=answers)
     sends, actor = not form.is_draft, current_actor()
     version = form.edited_version.data
-    service.answer(
+    service.save_response(
         response, form.response_data(), version=version, send=sends, actor=actor, now=request_time()
     )
     if sends:

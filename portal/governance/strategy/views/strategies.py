@@ -17,8 +17,7 @@ from portal.governance.strategy.forms.strategies import (
     NewStrategyForm,
 )
 from portal.governance.strategy.queries import strategies as queries
-from portal.governance.strategy.service import adoption_reversal
-from portal.governance.strategy.service import strategies as service
+from portal.governance.strategy.service import adoption_reversal, strategies as service
 from portal.governance.strategy.workflow import STRATEGY
 from portal.models import GovernanceAudience, Strategy, StrategyReview
 from portal.web.access import (
@@ -47,10 +46,10 @@ def strategy() -> ResponseReturnValue:
         draft = queries.draft_to_read(actor=actor)
         writes = actor is not None and policy.membership_staff(actor)
         return render_template("governance/strategy/none.html", draft=draft, writes=writes)
-    return show(current)
+    return render_strategy(current)
 
 
-def show(strategy: Strategy) -> ResponseReturnValue:
+def render_strategy(strategy: Strategy) -> ResponseReturnValue:
     """Render a version with its latest readings."""
     actor = find_actor_if_known()
     actions = [action for aim in strategy.aims for action in aim.actions]
@@ -85,7 +84,7 @@ def strategy_versions() -> ResponseReturnValue:
 @sees(on=queries.strategy, public=True)
 def strategy_version(strategy: Strategy) -> ResponseReturnValue:
     """Show one version, also a draft and one that was replaced."""
-    return show(strategy)
+    return render_strategy(strategy)
 
 
 @bp.route("/strategy/versions/new", methods=["GET", "POST"])
@@ -126,7 +125,7 @@ def discard_strategy(strategy: Strategy) -> ResponseReturnValue:
 @allows(policy.writes_strategy, on=queries.strategy)
 def propose_strategy(strategy: Strategy) -> ResponseReturnValue:
     """Let a draft be read before a body adopts it."""
-    service.propose(strategy, actor=current_actor(), now=request_time())
+    service.propose_strategy(strategy, actor=current_actor(), now=request_time())
     flash(_("Its readers see the draft now."), "good")
     return back_to(strategy)
 
@@ -147,7 +146,7 @@ def adopt_strategy(strategy: Strategy, form: AdoptForm) -> ResponseReturnValue:
     if not form.accepted:
         is_first = queries.strategy_in_force(actor=current_actor()) is None
         return form.page("governance/strategy/adopt.html", strategy=strategy, is_first=is_first)
-    service.adopt(
+    service.adopt_strategy(
         strategy,
         form.chosen_resolution(),
         seen=form.seen.data,
@@ -193,7 +192,7 @@ def take_back_adoption(strategy: Strategy, form: MistakeForm) -> ResponseReturnV
 def share_strategy(strategy: Strategy) -> ResponseReturnValue:
     """Let everybody read a version that members read, or the other way round."""
     public = request.form.get("audience") == GovernanceAudience.EVERYBODY.value
-    service.share(strategy, public=public, actor=current_actor(), now=request_time())
+    service.share_strategy(strategy, public=public, actor=current_actor(), now=request_time())
     flash(_("Everybody can read it now.") if public else _("Only members can read it now."), "good")
     return back_to(strategy)
 

@@ -17,8 +17,7 @@ from portal.governance.strategy.forms.strategies import (
     UpdateForm,
 )
 from portal.governance.strategy.queries import strategies as queries
-from portal.governance.strategy.service import readings
-from portal.governance.strategy.service import strategies as service
+from portal.governance.strategy.service import readings, strategies as service
 from portal.governance.strategy.views.strategies import back_to
 from portal.models import Strategy, StrategyAction, StrategyAim
 from portal.web.access import allows, current_actor, find_actor_if_known, request_time, sees
@@ -45,7 +44,7 @@ def edit_aim(aim: StrategyAim, form: EditAimForm) -> ResponseReturnValue:
         closed = rules.why_frozen(aim.strategy)
         return form.page("governance/strategy/aim.html", strategy=aim.strategy, closed=closed)
     change = {"of": aim.strategy, "version": form.edited_version.data}
-    service.edit(aim, form.terms(), **change, actor=current_actor(), now=request_time())
+    service.edit_part(aim, form.terms(), **change, actor=current_actor(), now=request_time())
     flash(_("Saved."), "good")
     return back_to(aim.strategy)
 
@@ -103,7 +102,7 @@ def edit_strategy_action(action: StrategyAction, form: EditActionForm) -> Respon
         closed = rules.why_frozen(aim.strategy)
         return form.page("governance/strategy/edit_action.html", aim=aim, closed=closed)
     change = {"of": aim.strategy, "version": form.edited_version.data}
-    service.edit(action, form.terms(), **change, actor=current_actor(), now=request_time())
+    service.edit_part(action, form.terms(), **change, actor=current_actor(), now=request_time())
     flash(_("Saved."), "good")
     return back_to(aim.strategy)
 

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from portal.governance.votes.queries.ballots import count_votes
-from portal.governance.votes.rules.results import ElectionResult, Turnout, elect, outcome
+from portal.governance.votes.rules.results import ElectionResult, Turnout, elect_candidates, outcome
 from portal.models import Ballot, BallotAnswer, BallotKind, BallotOption, ResolutionOutcome
 
 
@@ -37,7 +37,7 @@ def read_result(ballot: Ballot, turnout: Turnout) -> Result | None:
         return Result(votes=votes, outcome=adopted, elected=ElectionResult(elected=()))
     stand = {o: n for o, n in votes.items() if o.answer is BallotAnswer.CANDIDATE}
     elected = (
-        elect(stand, ballot.seats)
+        elect_candidates(stand, ballot.seats)
         if turnout.is_quorate
         else ElectionResult[BallotOption](elected=())
     )

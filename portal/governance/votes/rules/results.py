@@ -66,7 +66,7 @@ class ElectionResult(Generic[C]):
     left: int = 0
 
 
-def elect(votes: Mapping[C, int], seats: int) -> ElectionResult[C]:
+def elect_candidates(votes: Mapping[C, int], seats: int) -> ElectionResult[C]:
     """Give the seats to those with the most votes. Nobody is elected without any.
 
     Where the last seats go to some of several with as many votes as each other, none of them has

@@ -74,7 +74,9 @@ class BallotTerms:
     replaces_id: UUID | None = None
 
 
-def prepare(terms: BallotTerms, *, key: UUID | None = None, actor: Actor, now: datetime) -> Ballot:
+def prepare_ballot(
+    terms: BallotTerms, *, key: UUID | None = None, actor: Actor, now: datetime
+) -> Ballot:
     """Prepare a vote under a key; sent twice, it is there once. With a body it is an election."""
     if key and (here := db.session.get(Ballot, key)):
         return here
@@ -96,7 +98,7 @@ def prepare(terms: BallotTerms, *, key: UUID | None = None, actor: Actor, now: d
     return ballot
 
 
-def edit(
+def edit_ballot(
     ballot: Ballot, terms: BallotTerms, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
     """Change a draft."""
@@ -114,7 +116,7 @@ def require_draft(ballot: Ballot, *, actor: Actor) -> None:
     """Lock a vote, and refuse to change what members know of."""
     if not policy.manages_ballot(actor, ballot):
         raise NotAllowed
-    lock(ballot)
+    lock_ballot(ballot)
     if reason := why_not_editable(ballot):
         raise Refused(reason)
 
@@ -135,16 +137,18 @@ def require_sensible_times(terms: BallotTerms) -> None:
         raise Mistake("record_on", LONG_AGO)
 
 
-def lock(ballot: Ballot, *, shared: bool = False) -> None:
+def lock_ballot(ballot: Ballot, *, shared: bool = False) -> None:
     """Lock a vote and read afresh where it stands. Those who vote share the lock."""
     columns = ["state", "version", "opens_at", "closes_at", "total_votes", "used_votes"]
     columns += ["first_certified_by_id", "first_certified_at"]
     db.session.refresh(ballot, columns, with_for_update={"read": shared})
 
 
-def schedule(ballot: Ballot, *, seen: str | None = None, actor: Actor, now: datetime) -> None:
+def schedule_ballot(
+    ballot: Ballot, *, seen: str | None = None, actor: Actor, now: datetime
+) -> None:
     """Announce a vote to members, unless it changed since it was `seen`. It opens by itself."""
-    lock(ballot)
+    lock_ballot(ballot)
     db.session.expire(ballot)  # its terms and candidates may have changed since they were read
     if ballot.state is BallotState.DRAFT and seen and seen != rules.fingerprint(ballot):
         raise Refused(CHANGED)
@@ -168,26 +172,26 @@ def schedule(ballot: Ballot, *, seen: str | None = None, actor: Actor, now: date
 
 def write_ahead(ballot: Ballot, *, now: datetime) -> None:
     """Tell candidates and deputies of a vote that is announced."""
-    mail.queue(*(mails.stands(ballot, each, now=now) for each in candidates_to_write(ballot)))
+    mail.queue(*(mails.candidacy(ballot, each, now=now) for each in candidates_to_write(ballot)))
     if ballot.secret:  # no letter comes when it opens
         for deputy in deputies_in(ballot):
             name = deputy.organisation.display_name
             mail.queue_to_notified(mails.named_deputy(ballot, name, deputy.person))
 
 
-def revise(ballot: Ballot, *, actor: Actor, now: datetime) -> None:
+def revise_ballot(ballot: Ballot, *, actor: Actor, now: datetime) -> None:
     """Make a vote that has not opened a draft again."""
-    lock(ballot)
+    lock_ballot(ballot)
     step = BALLOT.make("revise", ballot, actor=actor, now=now)
     audit.record(BallotAction.REVISED, ballot, actor=actor, now=now, about=AuditContext(step=step))
 
 
-def cancel(ballot: Ballot, reason: str, *, actor: Actor, now: datetime) -> None:
+def cancel_ballot(ballot: Ballot, reason: str, *, actor: Actor, now: datetime) -> None:
     """Cancel a vote. It stays with its reason, and nobody reads what was chosen.
 
     Those who may vote get a letter. A draft that they never saw is thrown away instead.
     """
-    lock(ballot)
+    lock_ballot(ballot)
     announced = queries.was_announced(ballot)
     step = BALLOT.make("cancel", ballot, actor=actor, now=now)
     ballot.cancel_reason = reason

@@ -13,7 +13,7 @@ from portal.governance.votes.audit_actions import BallotAction
 from portal.governance.votes.queries import deputies as queries
 from portal.governance.votes.queries.electorate import VotingRight
 from portal.governance.votes.rules import ballots as rules
-from portal.governance.votes.service.ballots import lock
+from portal.governance.votes.service.ballots import lock_ballot
 from portal.governance.votes.service.votes import lock_entitlement, record_for_organisation
 from portal.models import Actor, Ballot, BallotDeputy, BallotState, Person
 from portal.platform import mail
@@ -113,7 +113,7 @@ def release_with_affiliation(person_id: UUID, organisation_id: UUID, *, now: dat
         if stays_deputy(deputy, left_id=organisation_id, now=now):
             continue
         outside = deputy.organisation_id != organisation_id
-        release(deputy, mails.REPRESENTS_NOBODY if outside else mails.HAS_LEFT, now=now)
+        release_and_notify(deputy, mails.REPRESENTS_NOBODY if outside else mails.HAS_LEFT, now=now)
 
 
 def release_outsiders(*, now: datetime) -> None:
@@ -121,13 +121,13 @@ def release_outsiders(*, now: datetime) -> None:
     lock_by_name(OUTSIDERS_LOCK)
     ballots = {deputy.ballot for deputy in queries.outside_deputies(now=now)}
     for ballot in sorted(ballots, key=lambda each: each.id):
-        lock(ballot)  # whoever is voting finishes first
+        lock_ballot(ballot)  # whoever is voting finishes first
     for deputy in queries.outside_deputies(now=now):
         mail.queue_to_notified(mails.released_deputy(deputy))
-        release(deputy, mails.OWN_PEOPLE_ONLY, now=now)
+        release_and_notify(deputy, mails.OWN_PEOPLE_ONLY, now=now)
 
 
-def release(deputy: BallotDeputy, why: str, *, now: datetime) -> None:
+def release_and_notify(deputy: BallotDeputy, why: str, *, now: datetime) -> None:
     """Release a deputy, and ask the organisation to vote itself or name another."""
     if deputy.ballot.state is not BallotState.DRAFT:  # which members cannot open
         people = people_who_bind(deputy.organisation_id, now=now)
@@ -155,7 +155,7 @@ def require_useful(right: VotingRight, *, actor: Actor, now: datetime) -> None:
     """Lock the vote, and refuse when nobody votes for the organisation any more."""
     if not policy.names_deputy(actor, right):
         raise NotAllowed
-    lock(right.ballot)
+    lock_ballot(right.ballot)
     entitlement = lock_entitlement(right.ballot.id, right.organisation_id)
     voted_at = entitlement.voted_at if entitlement else None
     if reason := why_too_late(right.ballot, voted_at, now=now):

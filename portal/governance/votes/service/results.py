@@ -25,7 +25,7 @@ from portal.governance.meetings.service.resolutions import (
     choose_replaced,
     next_number,
     notify_former_owner,
-    replace,
+    supersede_resolution,
 )
 from portal.governance.votes import policy
 from portal.governance.votes.audit_actions import BallotAction
@@ -34,7 +34,7 @@ from portal.governance.votes.queries.electorate import turnout
 from portal.governance.votes.queries.results import read_result
 from portal.governance.votes.rules import ballots as rules
 from portal.governance.votes.rules.results import ElectionResult, outcome, written_counts
-from portal.governance.votes.service.ballots import lock, note_times
+from portal.governance.votes.service.ballots import lock_ballot, note_times
 from portal.governance.votes.service.letters import ANNOUNCE_RESULT
 from portal.governance.votes.workflow import BALLOT
 from portal.models import (
@@ -133,7 +133,7 @@ def require_closed(ballot: Ballot, *, actor: Actor, now: datetime) -> None:
     """Lock a vote, and refuse unless it waits to be certified and the actor may do so."""
     if not policy.certifies_ballot(actor, ballot):
         raise NotAllowed
-    lock(ballot)
+    lock_ballot(ballot)
     queries.read_counts_afresh(ballot)
     note_times(ballot, now=now)
     if ballot.state is BallotState.OPEN and (reason := rules.closes_later(ballot, now=now)):
@@ -211,7 +211,7 @@ class Certification:
     former_first: str | None = None
 
 
-def certify(
+def certify_protocol(
     ballot: Ballot,
     *,
     seen_counts: str | None = None,
@@ -312,7 +312,7 @@ def make_resolution(
     )
     adopted = resolution.outcome is ResolutionOutcome.ADOPTED
     if adopted and (old := choose_replaced(ballot.replaces, replaces_id, closes_at=closes_at)):
-        notify_former_owner(replace(old, resolution, now=now), actor=actor, now=now)
+        notify_former_owner(supersede_resolution(old, resolution, now=now), actor=actor, now=now)
     resolution.number = next_number(decided_on.year)  # locked last, as by a meeting
     return resolution
 
@@ -331,7 +331,7 @@ def give_seat(option: BallotOption, *, actor: Actor, now: datetime) -> bool:
         attempt.rollback()
         return False
     attempt.commit()
-    seats.announce(seat, now=now)
+    seats.announce_seat(seat, now=now)
     return True
 
 
@@ -352,7 +352,7 @@ def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datet
         if takes_room(earlier):
             follows_at = earlier.ends_at or max(earlier.starts_at, now)
             first = language.day_of(follows_at, language.zone())
-        seats.vacate(earlier, SeatPeriod(first=first), actor=actor, now=now)
+        seats.vacate_seat(earlier, SeatPeriod(first=first), actor=actor, now=now)
     days = SeatPeriod(first=first, last=last_day_of_term(body, first))
     if is_taken(body, role, days, now=now):
         role = SeatRole.MEMBER
@@ -362,7 +362,7 @@ def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datet
         seats.carry_over(earlier, seat, now=now)
     take_over_later(seat, now=now)
     seats.answer_request(seat, actor=actor, now=now)
-    seats.record(BodyAction.APPOINTED, seat, follows=current_seats, actor=actor, now=now)
+    seats.audit_seat(BodyAction.APPOINTED, seat, follows=current_seats, actor=actor, now=now)
     return seat
 
 

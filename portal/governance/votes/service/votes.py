@@ -14,7 +14,7 @@ from portal.governance.votes.audit_actions import BallotAction
 from portal.governance.votes.queries import deputies
 from portal.governance.votes.queries.electorate import VotingRight
 from portal.governance.votes.rules import ballots as rules
-from portal.governance.votes.service.ballots import lock, note_times
+from portal.governance.votes.service.ballots import lock_ballot, note_times
 from portal.models import (
     Actor,
     Ballot,
@@ -41,7 +41,9 @@ NOBODY_ALONE = Sentence(N_("Vote for candidates or for nobody, not for both."))
 TOO_MANY = N_("Choose at most %(seats)s: one for each seat.")
 
 
-def cast(right: VotingRight, option_ids: Collection[UUID], *, actor: Actor, now: datetime) -> bool:
+def cast_votes(
+    right: VotingRight, option_ids: Collection[UUID], *, actor: Actor, now: datetime
+) -> bool:
     """Cast all votes of an organisation; return whether the stored vote is this one.
 
     Two who vote for it at once follow one another, and the second changes nothing.
@@ -89,10 +91,10 @@ def require_open(ballot: Ballot, *, now: datetime) -> None:
     if ballot.secret:
         raise Refused(IN_MEETING)
     if ballot.state is BallotState.SCHEDULED:
-        lock(ballot)
+        lock_ballot(ballot)
         note_times(ballot, now=now)
     else:
-        lock(ballot, shared=True)
+        lock_ballot(ballot, shared=True)
     if rules.phase(ballot, now=now) is not BallotState.OPEN:
         raise Refused(NOT_OPEN)
 

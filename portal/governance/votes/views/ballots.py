@@ -19,8 +19,7 @@ from portal.governance.votes.queries import ballots as queries
 from portal.governance.votes.queries.ballot_page import ballot_page
 from portal.governance.votes.queries.letters import count_unreached
 from portal.governance.votes.rules import ballots as rules
-from portal.governance.votes.service import ballots as service
-from portal.governance.votes.service import candidates as candidates_service
+from portal.governance.votes.service import ballots as service, candidates as candidates_service
 from portal.governance.votes.workflow import BALLOT
 from portal.models import Ballot, BallotOption
 from portal.platform.language import translate_sentence
@@ -55,7 +54,7 @@ def new_ballot(form: NewResolutionForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("governance/votes/new.html", assembly=queries.assembly())
     now = request_time()
-    ballot = service.prepare(form.terms(), key=form.key.data, actor=current_actor(), now=now)
+    ballot = service.prepare_ballot(form.terms(), key=form.key.data, actor=current_actor(), now=now)
     flash(_("The vote is a draft. Look at it, then announce it."))
     return redirect_to_ballot(ballot)
 
@@ -67,7 +66,7 @@ def new_election(form: NewElectionForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("governance/votes/new.html", assembly=queries.assembly())
     now = request_time()
-    ballot = service.prepare(form.terms(), key=form.key.data, actor=current_actor(), now=now)
+    ballot = service.prepare_ballot(form.terms(), key=form.key.data, actor=current_actor(), now=now)
     flash(_("The election is a draft. Add who stands for it."))
     return redirect(url_for(".candidates", id=ballot.id))
 
@@ -92,7 +91,7 @@ def edit_ballot(ballot: Ballot, form: EditBallotForm) -> ResponseReturnValue:
         closed = service.why_not_editable(ballot)
         return form.page("governance/votes/edit.html", ballot=ballot, closed=closed)
     version, now = form.edited_version.data, request_time()
-    service.edit(ballot, form.terms(), version=version, actor=current_actor(), now=now)
+    service.edit_ballot(ballot, form.terms(), version=version, actor=current_actor(), now=now)
     flash(_("Saved."))
     return redirect_to_ballot(ballot)
 
@@ -133,7 +132,7 @@ def remove_candidate(option: BallotOption, form: Form) -> ResponseReturnValue:
 @allows(policy.manages_ballot, on=queries.ballot, form=Form, fresh=True)
 def schedule_ballot(ballot: Ballot, form: Form) -> ResponseReturnValue:
     """Announce a vote to members."""
-    service.schedule(
+    service.schedule_ballot(
         ballot, seen=request.form.get("seen"), actor=current_actor(), now=request_time()
     )
     if ballot.closes_at <= request_time():
@@ -148,7 +147,7 @@ def schedule_ballot(ballot: Ballot, form: Form) -> ResponseReturnValue:
 @allows(policy.manages_ballot, on=queries.ballot, form=Form)
 def revise_ballot(ballot: Ballot, form: Form) -> ResponseReturnValue:
     """Make a vote that has not opened a draft again."""
-    service.revise(ballot, actor=current_actor(), now=request_time())
+    service.revise_ballot(ballot, actor=current_actor(), now=request_time())
     flash(_("It is a draft again, and members do not see it."))
     return redirect_to_ballot(ballot)
 
@@ -164,7 +163,7 @@ def cancel_ballot(ballot: Ballot, form: CancelForm) -> ResponseReturnValue:
             "governance/votes/cancel.html", ballot=ballot, announced=announced, closed=closed
         )
     reason = (form.reason.data or "") if "reason" in form else ""
-    service.cancel(ballot, reason, actor=current_actor(), now=request_time())
+    service.cancel_ballot(ballot, reason, actor=current_actor(), now=request_time())
     if not announced:
         flash(_("The draft is thrown away."))
         return redirect(url_for(".ballots"))

@@ -8,8 +8,7 @@ from portal.governance.blueprint import bp
 from portal.governance.votes import policy
 from portal.governance.votes.forms.results import CertifyForm, CountsForm, LotsForm
 from portal.governance.votes.protocols import write_protocol
-from portal.governance.votes.queries import ballots as queries
-from portal.governance.votes.queries import electorate
+from portal.governance.votes.queries import ballots as queries, electorate
 from portal.governance.votes.rules import ballots as rules
 from portal.governance.votes.service import results as service
 from portal.models import Ballot
@@ -88,7 +87,7 @@ def certify_ballot(ballot: Ballot, form: CertifyForm) -> ResponseReturnValue:
         form.replaces_id.data,
         current_actor(),
     )
-    certified = service.certify(
+    certified = service.certify_protocol(
         ballot, seen_counts=seen_counts, replaces_id=replaces_id, actor=actor, now=request_time()
     )
     describe_certification(certified)

@@ -11,8 +11,7 @@ from portal.governance.votes.forms.votes import CastForm, DeputyForm
 from portal.governance.votes.queries import electorate as queries
 from portal.governance.votes.queries.electorate import VotingRight
 from portal.governance.votes.rules import ballots as rules
-from portal.governance.votes.service import deputies
-from portal.governance.votes.service import votes as service
+from portal.governance.votes.service import deputies, votes as service
 from portal.models import Ballot, Person
 from portal.platform.auth.who import lacks_factor
 from portal.web.access import allows, current_actor, request_time
@@ -41,7 +40,7 @@ def cast_vote(right: VotingRight, form: CastForm) -> ResponseReturnValue:
             needs_factor=lacks_factor(actor),
             reads_earlier=is_readable(right.ballot.replaces, actor=actor),
         )
-    if service.cast(right, form.choice(), actor=actor, now=now):
+    if service.cast_votes(right, form.choice(), actor=actor, now=now):
         flash(_("Your vote is cast. Thank you."))
     else:
         flash(_("Somebody had voted for your organisation already. That vote counts."), "info")

@@ -1,8 +1,7 @@
 """Forms for accounts. Passwords are hashed here, before anything is written."""
 
 from flask import session
-from flask_babel import gettext
-from flask_babel import lazy_gettext as _
+from flask_babel import gettext, lazy_gettext as _
 from wtforms import BooleanField, HiddenField, PasswordField, SelectField, TelField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, StopValidation

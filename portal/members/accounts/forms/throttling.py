@@ -61,7 +61,7 @@ def forget_sign_in(person_id: UUID, email: str, *, browsers_from: datetime | Non
     else:
         throttle.take_back(EVERYBODY, "sign-ins")
         throttle.take_back(NETWORK, "sign-in-from", network())
-    unlock(person_id)
+    unlock_account(person_id)
 
 
 def count_letter(purpose: str, email: str) -> None:
@@ -151,7 +151,7 @@ def network() -> str:
     return prefix_of(address) if ":" in address else address
 
 
-def unlock(person_id: UUID) -> None:
+def unlock_account(person_id: UUID) -> None:
     """Forget the passwords that unknown browsers tried for an account."""
     throttle.forget(ACCOUNT, SIGN_IN, str(person_id))
 

@@ -17,7 +17,7 @@ SIGNED_UP_HERE = Sentence(N_("You get this e-mail because somebody gave your add
                              " up."))  # fmt: skip
 
 
-def verify(person: Person, token: str, *, after: str = "", address: str = "") -> Letter:
+def verification(person: Person, token: str, *, after: str = "", address: str = "") -> Letter:
     """Ask somebody to show that their address is theirs, and to go on to where they wanted."""
     recipient: mail.Recipient = {**mail.to(person), "address": address or person.email}
     return Letter(
@@ -73,7 +73,7 @@ def account_closed(person: Person, *, address: str) -> Letter:
     )
 
 
-def reset(person: Person, token: str, after: str = "", *, address: str) -> Letter:
+def password_reset(person: Person, token: str, after: str = "", *, address: str) -> Letter:
     """Let somebody choose a new password, by the address of theirs that they gave."""
     recipient: mail.Recipient = {**mail.to(person), "address": address}
     return Letter(

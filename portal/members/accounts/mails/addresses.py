@@ -24,7 +24,7 @@ def recipient_at(person: Person, address: str) -> mail.Recipient:
     return {**mail.to(person), "address": address}
 
 
-def prove(person: Person, address: str, token: str, *, after: str = "") -> Letter:
+def address_verification(person: Person, address: str, token: str, *, after: str = "") -> Letter:
     """Ask somebody to show that another address is theirs too."""
     return Letter(
         address=address,

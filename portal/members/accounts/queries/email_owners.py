@@ -26,7 +26,7 @@ def select_holder(address: str) -> Select[Person]:
     return select(Person).where(Person.id == mine.scalar_subquery())
 
 
-def holder(address: str) -> Person | None:
+def address_owner(address: str) -> Person | None:
     """Return who has an address, proven or not."""
     return db.session.scalar(select_holder(address))
 

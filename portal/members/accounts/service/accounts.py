@@ -94,7 +94,7 @@ def sign_up(account: Account, *, key: UUID | None = None, now: datetime) -> Pers
     require_current_texts(account.texts)
     if is_repeat(key, account.email, now=now):
         return None
-    owner = email_owners.holder(account.email)
+    owner = email_owners.address_owner(account.email)
     if owner:
         imitate_sign_up(account, now=now)
         if owner.state is PersonState.ACTIVE:
@@ -104,7 +104,7 @@ def sign_up(account: Account, *, key: UUID | None = None, now: datetime) -> Pers
         audit.record(MemberAction.SIGNED_UP_AGAIN, owner, actor=PORTAL, now=now)
         return None
     person, secret = create_account(account, now=now)
-    mail.queue(accounts.verify(person, secret, after=account.after))
+    mail.queue(accounts.verification(person, secret, after=account.after))
     audit.record(MemberAction.SIGNED_UP, person, actor=owner_as_actor(person), now=now)
     return person
 
@@ -276,7 +276,7 @@ def is_hex(text: str) -> bool:
     return len(text) == 32 and all(c in "0123456789abcdef" for c in text)
 
 
-def verify(person: Person, *, now: datetime) -> None:
+def verify_address(person: Person, *, now: datetime) -> None:
     """Take an address as proven."""
     if person.verified_at is None:
         person.verified_at = now
@@ -294,7 +294,7 @@ def ask_to_verify(*, after: str = "", key: UUID | None = None, actor: Actor, now
         if mail.is_unreachable(person.email):
             raise Refused(Sentence(COMES_BACK, {"email": person.email}))
         secret = issue_token(person, TokenPurpose.VERIFY, now=now)
-        mail.queue(accounts.verify(person, secret, after=after))
+        mail.queue(accounts.verification(person, secret, after=after))
     audit.record(MemberAction.VERIFY_ASKED, person, actor=actor, now=now)
 
 
@@ -310,13 +310,13 @@ def send_reset(email: str, *, after: str = "", key: UUID, now: datetime) -> None
 
     What it is asked by has a key, which becomes that of the link: asked again, nothing is sent.
     """
-    person = email_owners.holder(email)
+    person = email_owners.address_owner(email)
     if person is None or person.state is not PersonState.ACTIVE:
         return
     if db.session.get(OneTimeToken, key) is not None:
         return
     secret = issue_token(person, TokenPurpose.RESET, key=key, now=now)
-    mail.queue(accounts.reset(person, secret, after, address=email))
+    mail.queue(accounts.password_reset(person, secret, after, address=email))
     audit.record(MemberAction.RESET_ASKED, person, actor=owner_as_actor(person), now=now)
 
 

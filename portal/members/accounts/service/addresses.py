@@ -10,8 +10,7 @@ from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.audit_actions import AddressAction
-from portal.members.accounts.mails import accounts as accounts_mails
-from portal.members.accounts.mails import addresses as addresses_mails
+from portal.members.accounts.mails import accounts as accounts_mails, addresses as addresses_mails
 from portal.members.accounts.policy import administrator
 from portal.members.accounts.queries import email_owners
 from portal.members.accounts.queries.addresses import USED
@@ -76,7 +75,7 @@ def claim_address(
     claim.created_at = now
     db.session.add(claim)
     letters = (
-        addresses_mails.prove(person, address, token, after=after),
+        addresses_mails.address_verification(person, address, token, after=after),
         addresses_mails.address_taken(person, address),
     )
     mail.queue(
@@ -145,7 +144,7 @@ def ask_to_verify_spare(
     person = db.session.get_one(Person, actor.id)
     consume_tokens(person.id, TokenPurpose.VERIFY, now=now)
     token = issue_extra_token(person, TokenPurpose.VERIFY, address=address, now=now)
-    mail.queue(accounts_mails.verify(person, token, after=after, address=address))
+    mail.queue(accounts_mails.verification(person, token, after=after, address=address))
     audit.record(MemberAction.VERIFY_ASKED, person, actor=actor, now=now)
 
 

@@ -127,10 +127,10 @@ def enter_with_passkey(
     consume_proof(proof, now=now)
     withdraw_removal(person, now=now)
     way = SignInWay.PASSKEY
-    return sessions.enter(person, way=way, visitor=visitor, replacing=replacing, now=now)
+    return sessions.begin_session(person, way=way, visitor=visitor, replacing=replacing, now=now)
 
 
-def finish(
+def finish_sign_in(
     session: LoginSession, proof: FactorProof, visitor: Visitor, *, now: datetime
 ) -> NewSession:
     """Take the second factor of somebody who showed the first."""
@@ -142,7 +142,7 @@ def finish(
     return sessions.accept_second_factor(session, proof.kind, visitor=visitor, now=now)
 
 
-def confirm(proof: FactorProof, *, actor: Actor, now: datetime) -> str:
+def confirm_identity(proof: FactorProof, *, actor: Actor, now: datetime) -> str:
     """Note that somebody proved again who they are; the session gets another token."""
     if proof.person_id != actor.id:
         raise Refused(USED)

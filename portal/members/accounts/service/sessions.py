@@ -78,10 +78,12 @@ def sign_in(
         raise Mistake("password", WRONG)
     if proof.new_hash:
         person.password_hash = proof.new_hash
-    return enter(person, way=SignInWay.PASSWORD, visitor=visitor, replacing=replacing, now=now)
+    return begin_session(
+        person, way=SignInWay.PASSWORD, visitor=visitor, replacing=replacing, now=now
+    )
 
 
-def enter(
+def begin_session(
     person: Person,
     *,
     way: SignInWay,
@@ -97,7 +99,9 @@ def enter(
     if person.state is not PersonState.ACTIVE:
         raise Refused(CLOSED)
     if replacing:
-        end(db.session.get(LoginSession, replacing.session_id), now=now, reason="replaced")
+        close_session(
+            db.session.get(LoginSession, replacing.session_id), now=now, reason="replaced"
+        )
     half = person.factor_since is not None and way is not SignInWay.PASSKEY
     before = last_sign_in(person)
     token = open_session(
@@ -131,7 +135,7 @@ def accept_second_factor(
 
 def abandon_session(session: LoginSession, *, now: datetime) -> None:
     """End a session whose second factor nobody showed."""
-    end(session, now=now, reason="given up")
+    close_session(session, now=now, reason="given up")
     actor = owner_as_actor(session.person)
     audit.record(MemberAction.SIGNED_OUT, session.person, actor=actor, now=now)
 
@@ -178,7 +182,7 @@ def prefix_of(address: str) -> str:
     return str(ip_network(f"{address}/{length}", strict=False))
 
 
-def end(session: LoginSession | None, *, now: datetime, reason: str) -> None:
+def close_session(session: LoginSession | None, *, now: datetime, reason: str) -> None:
     """End a session."""
     if session and session.ended_at is None:
         session.ended_at, session.end_reason = now, reason
@@ -208,13 +212,13 @@ def record_failed_sign_in(person_id: UUID | None, *, now: datetime) -> None:
 
 def sign_out(*, actor: Actor, now: datetime) -> None:
     """End the session of this browser."""
-    end(db.session.get(LoginSession, actor.session_id), now=now, reason="signed out")
+    close_session(db.session.get(LoginSession, actor.session_id), now=now, reason="signed out")
     audit.record(MemberAction.SIGNED_OUT, get_person(actor.id), actor=actor, now=now)
 
 
 def end_session(session: LoginSession, *, actor: Actor, now: datetime) -> None:
     """End one session from elsewhere."""
-    end(session, now=now, reason="ended")
+    close_session(session, now=now, reason="ended")
     audit.record(MemberAction.SESSION_ENDED, session.person, actor=actor, now=now)
 
 

@@ -84,7 +84,9 @@ def enter_by_link(
     if language and row.person.is_unclaimed:
         row.person.language = language
     way = SignInWay.LINK
-    return sessions.enter(row.person, way=way, visitor=visitor, now=now, replacing=replacing)
+    return sessions.begin_session(
+        row.person, way=way, visitor=visitor, now=now, replacing=replacing
+    )
 
 
 def consume_link(row: SignInLink, *, now: datetime) -> None:
@@ -116,7 +118,9 @@ def enter_by_issuer(
     """Begin a session for a linked identity. It counts as one factor."""
     identity.last_used_at = now
     way = SignInWay.ISSUER
-    return sessions.enter(identity.person, way=way, visitor=visitor, now=now, replacing=replacing)
+    return sessions.begin_session(
+        identity.person, way=way, visitor=visitor, now=now, replacing=replacing
+    )
 
 
 def link_identity(vouched: IssuerClaims, issuer: Issuer, *, actor: Actor, now: datetime) -> None:

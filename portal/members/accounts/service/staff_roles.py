@@ -65,7 +65,7 @@ def has_role(person: Person, role: StaffRole) -> bool:
     return db.session.scalar(grants) is not None
 
 
-def invite(
+def invite_staff(
     invited: InvitedPerson, role: StaffRole, *, key: UUID | None = None, actor: Actor, now: datetime
 ) -> Person:
     """Give a role to whoever has an address, and write to them how to begin.
@@ -131,7 +131,7 @@ def guard_last(person: Person, role: StaffRole) -> None:
         raise Refused(LAST)
 
 
-def block(person: Person, *, actor: Actor, now: datetime) -> None:
+def block_person(person: Person, *, actor: Actor, now: datetime) -> None:
     """Let somebody sign in no more: end their sessions and links, and forget their browsers."""
     grants = select(StaffGrant.id).where(
         StaffGrant.person_id == person.id,
@@ -148,7 +148,7 @@ def block(person: Person, *, actor: Actor, now: datetime) -> None:
     audit.record(MemberAction.BLOCKED, person, actor=actor, now=now, about=AuditContext(step=step))
 
 
-def unblock(person: Person, *, actor: Actor, now: datetime) -> None:
+def unblock_person(person: Person, *, actor: Actor, now: datetime) -> None:
     """Let somebody sign in again."""
     step = PERSON.make("unblock", person, actor=actor, now=now)
     signals.send(PERSON_UNBLOCKED, person, actor=actor, now=now)
@@ -167,7 +167,7 @@ def find_or_add(name: str, email: str, *, language: str, actor: Actor, now: date
     """Find somebody by their address, or add them: they have no password until they ask for one."""
     if not policy.membership_staff(actor):
         raise NotAllowed
-    person = email_owners.holder(email)
+    person = email_owners.address_owner(email)
     if person:
         return person
     person = Person(name=name, email=email, language=language, created_at=now)

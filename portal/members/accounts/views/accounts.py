@@ -2,8 +2,7 @@
 
 from flask import flash, make_response, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
-from flask_babel import gettext as _
-from flask_babel import ngettext
+from flask_babel import gettext as _, ngettext
 
 from portal.core.errors import Refused
 from portal.members.accounts import policy
@@ -130,13 +129,13 @@ def verify(person: Person, form: VerifyForm) -> ResponseReturnValue:
         return form.page("members/verify.html", email=person.email, spare=spare)
     if spare:
         addresses.replace_primary(spare, now=request_time())
-    accounts.verify(person, now=request_time())
+    accounts.verify_address(person, now=request_time())
     if find_actor_if_known() or not demo.may_sign_in(person.email):
         response = redirect(next_path() or url_for("site.desk"))
     else:
         visitor, way = current_visitor(person.id), SignInWay.PASSWORD
         response = start_browser_session(
-            sessions.enter(person, way=way, visitor=visitor, now=request_time())
+            sessions.begin_session(person, way=way, visitor=visitor, now=request_time())
         )
     flash(_("Your address is confirmed."))
     return response
@@ -193,19 +192,19 @@ def reset(person: Person, form: ResetForm) -> ResponseReturnValue:
     if first and not find_actor_if_known() and demo.may_sign_in(person.email):
         visitor, way = current_visitor(person.id), SignInWay.PASSWORD
         return start_browser_session(
-            sessions.enter(person, way=way, visitor=visitor, now=request_time())
+            sessions.begin_session(person, way=way, visitor=visitor, now=request_time())
         )
     flash(_("Your new password is set. Sign in with it."))
     return redirect(url_with_next(".sign_in"))
 
 
-def me(*, actor: Actor) -> Person:
+def own_account(*, actor: Actor) -> Person:
     """Find the account of the person who is signed in."""
     return people.own_account(actor=actor)
 
 
 @bp.route("/account", methods=["GET", "POST"])
-@sees(on=me, form=ProfileForm, even_barred=True)
+@sees(on=own_account, form=ProfileForm, even_barred=True)
 def account(person: Person, form: ProfileForm) -> ResponseReturnValue:
     """Show somebody their account, and let them change how they are called and reached.
 
@@ -225,7 +224,7 @@ def account(person: Person, form: ProfileForm) -> ResponseReturnValue:
 
 
 @bp.route("/account/password", methods=["GET", "POST"])
-@sees(on=me, form=PasswordForm, fresh=True, even_barred=True)
+@sees(on=own_account, form=PasswordForm, fresh=True, even_barred=True)
 def change_password(person: Person, form: PasswordForm) -> ResponseReturnValue:
     """Change a password, knowing the present one; other browsers are signed out."""
     if form.accepted:
@@ -246,7 +245,7 @@ def end_session(session: LoginSession, form: Form) -> ResponseReturnValue:
 
 
 @bp.post("/account/sessions/end-others")
-@sees(on=me, form=Form, even_barred=True)
+@sees(on=own_account, form=Form, even_barred=True)
 def end_other_sessions(person: Person, form: Form) -> ResponseReturnValue:
     """End the sessions of all browsers but this one."""
     known = mark_for_person(person.id)

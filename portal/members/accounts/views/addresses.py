@@ -8,8 +8,7 @@ from flask_babel import gettext as _
 
 from portal.members.accounts import policy
 from portal.members.accounts.forms.addresses import AddressForm, AgainForm
-from portal.members.accounts.queries import addresses as addresses_queries
-from portal.members.accounts.queries import email_owners, people
+from portal.members.accounts.queries import addresses as addresses_queries, email_owners, people
 from portal.members.accounts.service import addresses as addresses_service
 from portal.members.accounts.views.redirects import next_path
 from portal.members.blueprint import bp

@@ -14,7 +14,7 @@ from portal.members.accounts.forms.factors import (
 )
 from portal.members.accounts.queries import factors, people
 from portal.members.accounts.service import authenticator_apps, passkeys, recovery_codes
-from portal.members.accounts.views.accounts import me
+from portal.members.accounts.views.accounts import own_account
 from portal.members.blueprint import bp
 from portal.models import Passkey, Person
 from portal.platform import cluster
@@ -23,7 +23,7 @@ from portal.web.forms.form import Form
 
 
 @bp.get("/account/security")
-@sees(on=me, even_barred=True)
+@sees(on=own_account, even_barred=True)
 def security(person: Person) -> ResponseReturnValue:
     """Show somebody how they sign in, and where they are signed in."""
     actor, now = current_actor(), request_time()

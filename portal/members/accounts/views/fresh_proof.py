@@ -30,7 +30,7 @@ def prove(form: ConfirmForm) -> ResponseReturnValue:
     if form.proof.twin:
         return refuse_cloned_passkey(form.proof)
     actor = current_actor()
-    replace_in_browser(factor_proofs.confirm(form.proof, actor=actor, now=request_time()))
+    replace_in_browser(factor_proofs.confirm_identity(form.proof, actor=actor, now=request_time()))
     carried = unpack_form(form.carried.data, actor.session_id)
     if carried is None:
         return redirect(next_path() or url_for(".security"))
@@ -49,7 +49,7 @@ def prove_challenge() -> ResponseReturnValue:
 def ask_for_proof(error: FreshProofRequired) -> ResponseReturnValue:
     """Have somebody whose proof is old prove it again; what they sent is kept in the page."""
     if error_pages.wants_json():
-        return error_pages.explain(error.reason, 403)
+        return error_pages.explain_refusal(error.reason, 403)
     if request.method in SAFE:
         return redirect(url_for("members.prove", next=request.full_path.rstrip("?")))
     form = ConfirmForm.about(formdata=None)

@@ -54,7 +54,9 @@ def second_step(form: SecondForm) -> ResponseReturnValue:
     if proof.twin:
         return refuse_cloned_passkey(proof)
     return start_browser_session(
-        factor_proofs.finish(half, proof, current_visitor(half.person_id), now=request_time())
+        factor_proofs.finish_sign_in(
+            half, proof, current_visitor(half.person_id), now=request_time()
+        )
     )
 
 

@@ -121,8 +121,8 @@ def from_issuer(issuer: Issuer, form: AnswerForm) -> ResponseReturnValue:
     session.pop(ATTEMPT, None)
     sign_in_links_service.consume_answer(form.attempt, now=request_time())
     if form.attempt.person:
-        return link(issuer, form.vouched, person=form.attempt.person)
-    return enter(issuer, form.vouched)
+        return link_from_callback(issuer, form.vouched, person=form.attempt.person)
+    return sign_in_linked(issuer, form.vouched)
 
 
 def show_confirmation(issuer: Issuer, form: AnswerForm) -> ResponseReturnValue:
@@ -140,7 +140,7 @@ def show_refusal(issuer: Issuer, why: str) -> ResponseReturnValue:
     return render_template("members/sign_in/refused.html", issuer=issuer, why=why), 409
 
 
-def enter(issuer: Issuer, vouched: IssuerClaims) -> ResponseReturnValue:
+def sign_in_linked(issuer: Issuer, vouched: IssuerClaims) -> ResponseReturnValue:
     """Sign in a linked identity; explain to anybody else what to do."""
     identity = sign_in_links_queries.identity_by_subject(vouched.issuer, vouched.subject)
     if identity is None:
@@ -156,7 +156,9 @@ def enter(issuer: Issuer, vouched: IssuerClaims) -> ResponseReturnValue:
     )
 
 
-def link(issuer: Issuer, vouched: IssuerClaims, *, person: str) -> ResponseReturnValue:
+def link_from_callback(
+    issuer: Issuer, vouched: IssuerClaims, *, person: str
+) -> ResponseReturnValue:
     """Link an account to that of whoever began, if they are still signed in here."""
     actor = current_actor()
     if str(actor.id) != person or actor.barred or not policy.links_identity(actor, issuer):

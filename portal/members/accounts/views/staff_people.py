@@ -42,7 +42,7 @@ def invite_staff(form: InviteStaffForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("members/invite_staff.html")
     actor, now = current_actor(), request_time()
-    person = staff_roles.invite(
+    person = staff_roles.invite_staff(
         form.invitee(), form.role.data, key=form.key.data, actor=actor, now=now
     )
     text = _("The role is given, and %(name)s gets an e-mail.", name=person.name)
@@ -78,7 +78,9 @@ def staff_person(person: Person) -> ResponseReturnValue:
 )
 def run_account(person: Person, form: Form) -> ResponseReturnValue:
     """Block somebody, which ends their sessions at once, or let them in again."""
-    action = staff_roles.block if request.path.endswith("/block") else staff_roles.unblock
+    action = (
+        staff_roles.block_person if request.path.endswith("/block") else staff_roles.unblock_person
+    )
     action(person, actor=current_actor(), now=request_time())
     flash(_("Saved."))
     return redirect(url_for(".staff_person", id=person.id))

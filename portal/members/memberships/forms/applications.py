@@ -5,8 +5,7 @@ from typing import Self
 from uuid import UUID
 
 from flask import request
-from flask_babel import gettext
-from flask_babel import lazy_gettext as _
+from flask_babel import gettext, lazy_gettext as _
 from wtforms import BooleanField, EmailField, HiddenField, RadioField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, Optional
@@ -14,8 +13,7 @@ from wtforms.validators import InputRequired, Optional
 from portal.core.addresses import email_address
 from portal.members.accounts.forms import throttling
 from portal.members.accounts.forms.fields import line_field, text_field
-from portal.members.memberships.queries import applications as applications_queries
-from portal.members.memberships.queries import prices
+from portal.members.memberships.queries import applications as applications_queries, prices
 from portal.members.memberships.rules import applications as applications_rules
 from portal.members.memberships.service.applications import OTHER_OFFER, Draft
 from portal.models import MembershipApplication, MembershipTier, ResultRow, SizeClass
@@ -44,7 +42,9 @@ class BeginForm(Form):
         form = cls()
         actor, now = current_actor(), request_time()
         form.situations = (
-            applications_queries.situations(actor=actor, now=now) if actor.standings else ()
+            applications_queries.membership_situations(actor=actor, now=now)
+            if actor.standings
+            else ()
         )
         form.offers = prices.offers(today=today(now=now), benefits=False)
         form.organisation.choices = [

@@ -36,7 +36,7 @@ class ByTwoForm(Form):
         """Show what holds now."""
         tiers = two_person_rule.tiers()
         stored = ByTwo(
-            exclusions=two_person_rule.exclusions(),
+            exclusions=two_person_rule.exclusion_takes_two(),
             applications=two_person_rule.every_application(),
             kinds=[tier.code for tier in tiers if tier.two_approve],
         )

@@ -26,7 +26,7 @@ OTHER_KIND = N_(
 )
 
 
-def hello(person: Person) -> Sentence:
+def greeting(person: Person) -> Sentence:
     """Greet somebody."""
     return Sentence(N_("Hello %(name)s,"), {"name": person.name})
 
@@ -54,7 +54,7 @@ def to_applicants(
         Letter(
             **mail.to(person),
             subject=subject,
-            paragraphs=(hello(person), *paragraphs),
+            paragraphs=(greeting(person), *paragraphs),
             button=(button, mail.link(f"/join/applications/{row.id}")),
             why=APPLIED,
         )
@@ -238,7 +238,7 @@ def application_approved(
             **mail.to(person),
             subject=Sentence(N_("Welcome: %(organisation)s is a member"), values),
             paragraphs=(
-                hello(person),
+                greeting(person),
                 Sentence(N_("%(organisation)s is a member from %(day)s, with number %(number)s."),
                          values),
                 first_price(row, values, usual=period == first_period(row.tier.year, period[0])),

@@ -32,7 +32,7 @@ def page_of(organisation: Organisation) -> str:
     return mail.link(f"/organisations/{organisation.slug}/membership")
 
 
-def hello(person: Person) -> Sentence:
+def greeting(person: Person) -> Sentence:
     """Greet somebody."""
     return Sentence(HELLO, {"name": person.name})
 
@@ -48,7 +48,7 @@ def membership_excluded(
         **mail.to(to),
         subject=Sentence(N_("%(organisation)s is excluded from membership"), words),
         paragraphs=(
-            hello(to),
+            greeting(to),
             Sentence(N_("We have excluded %(organisation)s from membership from %(day)s."), words),
             Sentence(N_("The reason: %(reason)s"), words),
             Sentence(N_("If you think this is wrong, answer this e-mail: the statutes say how a"
@@ -94,7 +94,7 @@ def tier_request_granted(row: TierRequest, first: date, *, to: Person) -> Letter
         **mail.to(to),
         subject=Sentence(N_("The membership of %(organisation)s: we agree"), words),
         paragraphs=(
-            hello(to),
+            greeting(to),
             Sentence(N_("From %(first)s the membership of %(organisation)s is “%(tier)s”, as you"
                         " asked."), words),
         ),
@@ -110,7 +110,7 @@ def tier_request_declined(row: TierRequest, *, to: Person) -> Letter:
         **mail.to(to),
         subject=Sentence(N_("The membership of %(organisation)s: your request"), words),
         paragraphs=(
-            hello(to),
+            greeting(to),
             Sentence(N_("You asked for “%(tier)s”, and we do not agree to it."), words),
             Sentence(N_("The reason: %(reason)s"), words),
             Sentence(N_("The membership stays as it is.")),
@@ -141,7 +141,7 @@ def tier_changed(
         **mail.to(to),
         subject=Sentence(N_("The membership of %(organisation)s: “%(tier)s”"), words),
         paragraphs=(
-            hello(to),
+            greeting(to),
             Sentence(TIERS[is_back], words),
             Sentence(N_("If this is not right, answer this e-mail.")),
         ),
@@ -159,7 +159,7 @@ def notice_given(
         **mail.to(to),
         subject=Sentence(N_("%(organisation)s leaves: its last day is %(last)s"), words),
         paragraphs=(
-            hello(to),
+            greeting(to),
             Sentence(N_("%(who)s gave notice for %(organisation)s. Until %(last)s nothing changes,"
                         " and the notice can be taken back."), words),
         ),
@@ -178,7 +178,7 @@ def left_at_once(
     return replace(
         notice_given(membership, last, who=who, to=to, why=why),
         subject=Sentence(N_("%(organisation)s has left: its last day was %(last)s"), words),
-        paragraphs=(hello(to), Sentence(text, words)),
+        paragraphs=(greeting(to), Sentence(text, words)),
     )
 
 
@@ -202,7 +202,7 @@ def notice_withdrawn(
     return Letter(
         **mail.to(to),
         subject=Sentence(may_stay if has_lapsed else stays, words),
-        paragraphs=(hello(to), Sentence(IF_RENEWED if has_lapsed else GOES_ON, words)),
+        paragraphs=(greeting(to), Sentence(IF_RENEWED if has_lapsed else GOES_ON, words)),
         button=(OPEN_IT, page_of(membership.organisation)),
         why=why,
     )
@@ -232,7 +232,7 @@ def membership_renewed(
         **mail.to(to),
         subject=Sentence(N_("The membership of %(organisation)s goes on"), words),
         paragraphs=(
-            hello(to),
+            greeting(to),
             Sentence(N_("The membership of %(organisation)s is renewed: %(tier)s, from %(first)s to"
                         " %(last)s. Thank you for being with us."), words),
             *([LAST_PERIOD] if is_last else []),
@@ -291,7 +291,7 @@ def status_changed(
     return Letter(
         **mail.to(to),
         subject=Sentence(subject, words),
-        paragraphs=(hello(to), Sentence(meaning, words), *([then] if then else [])),
+        paragraphs=(greeting(to), Sentence(meaning, words), *([then] if then else [])),
         button=(OPEN, page_of(organisation)),
         why=WHY,
     )
@@ -306,7 +306,7 @@ def lapses_soon(
         **mail.to(to),
         subject=Sentence(N_("The membership of %(organisation)s lapses after %(until)s"), words),
         paragraphs=(
-            hello(to),
+            greeting(to),
             Sentence(N_("It has not been renewed. What it brings ends with it: prices and places"
                         " for members, votes, and seats that are held for %(organisation)s."),
                      words),

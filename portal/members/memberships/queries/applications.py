@@ -86,7 +86,7 @@ def invoice_details(row: MembershipApplication) -> tuple[str, str]:
     return email, later.get("invoice_reference", row.invoice_reference)
 
 
-def situations(*, actor: Actor, now: datetime) -> Sequence[ResultRow]:
+def membership_situations(*, actor: Actor, now: datetime) -> Sequence[ResultRow]:
     """Return the open application or membership of each organisation somebody may bind."""
     today, grace_since = counting_days(now=now)
     applied = and_(

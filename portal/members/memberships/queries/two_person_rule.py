@@ -9,7 +9,7 @@ from portal.members.memberships.queries import terms
 from portal.models import JoiningTerms, MembershipTerms, MembershipTier
 
 
-def exclusions() -> bool:
+def exclusion_takes_two() -> bool:
     """Tell whether two have to exclude a member."""
     return terms.terms().two_exclude
 

@@ -62,7 +62,7 @@ def lock_due(id: UUID) -> MembershipApplication:
     return row
 
 
-def remind(id: UUID, *, now: datetime) -> None:
+def remind_applicants(id: UUID, *, now: datetime) -> None:
     """Remind the applicants of a question, once."""
     row = lock_due(id)
     is_near = row.answer_by is not None and now < row.answer_by <= now + REMIND
@@ -75,7 +75,7 @@ def remind(id: UUID, *, now: datetime) -> None:
     )
 
 
-def lapse(id: UUID, *, now: datetime) -> None:
+def lapse_application(id: UUID, *, now: datetime) -> None:
     """Take an application as withdrawn whose question nobody answered by the end of its day."""
     row = lock_due(id)
     if row.answer_by is None or today(now=now) <= today(now=row.answer_by):
@@ -92,8 +92,8 @@ def lapse(id: UUID, *, now: datetime) -> None:
     )
 
 
-def resume(id: UUID, *, now: datetime) -> None:
+def resume_deferred(id: UUID, *, now: datetime) -> None:
     """Take up again what was put off to this day."""
     row = lock_due(id)
     if row.deferred_until is not None and row.deferred_until <= today(now=now):
-        application_review.resume(row, actor=PORTAL, now=now)
+        application_review.resume_application(row, actor=PORTAL, now=now)

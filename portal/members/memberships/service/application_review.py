@@ -8,8 +8,7 @@ from portal.extensions import db
 from portal.members.memberships import policy
 from portal.members.memberships.audit_actions import MembershipApplicationAction
 from portal.members.memberships.mails import applications as applications_mails
-from portal.members.memberships.queries import applications as applications_queries
-from portal.members.memberships.queries import prices
+from portal.members.memberships.queries import applications as applications_queries, prices
 from portal.members.memberships.rules import applications as applications_rules
 from portal.members.memberships.service.application_steps import (
     applicant_recipients,
@@ -78,7 +77,9 @@ def lock_for_staff(row: MembershipApplication, *, actor: Actor, now: datetime) -
         row.handler_id = actor.id
 
 
-def assign(row: MembershipApplication, handler: Person, *, actor: Actor, now: datetime) -> None:
+def assign_application(
+    row: MembershipApplication, handler: Person, *, actor: Actor, now: datetime
+) -> None:
     """Give an application to somebody who looks after membership."""
     lock_application(row)
     require_handler(row, actor=actor)
@@ -96,7 +97,9 @@ def assign(row: MembershipApplication, handler: Person, *, actor: Actor, now: da
     audit.record(MembershipApplicationAction.ASSIGNED, row, actor=actor, now=now, about=about)
 
 
-def ask(row: MembershipApplication, question: str, *, actor: Actor, now: datetime) -> None:
+def ask_applicants(
+    row: MembershipApplication, question: str, *, actor: Actor, now: datetime
+) -> None:
     """Put a question to the applicants. An approval that waits for a second is taken back."""
     answer_days = prices.joining_terms().answer_days
     lock_for_staff(row, actor=actor, now=now)
@@ -120,7 +123,7 @@ def ask(row: MembershipApplication, question: str, *, actor: Actor, now: datetim
     )
 
 
-def defer(
+def defer_application(
     row: MembershipApplication,
     until: date,
     *,
@@ -149,7 +152,7 @@ def defer(
     audit.record(MembershipApplicationAction.DEFERRED, row, actor=actor, now=now, about=about)
 
 
-def resume(
+def resume_application(
     row: MembershipApplication, *, shown: str | None = None, actor: Actor, now: datetime
 ) -> None:
     """Take an application up again; the applicants are promised an answer anew.
@@ -188,7 +191,9 @@ def void_first_approval(row: MembershipApplication) -> None:
     row.first_approved_by_id = row.first_approved_at = None
 
 
-def approve(row: MembershipApplication, from_on: date, *, actor: Actor, now: datetime) -> bool:
+def approve_application(
+    row: MembershipApplication, from_on: date, *, actor: Actor, now: datetime
+) -> bool:
     """Approve an application; return whether the organisation is a member now.
 
     Approving what is approved changes nothing. Where two have to approve, the first is kept, and
@@ -206,7 +211,7 @@ def approve(row: MembershipApplication, from_on: date, *, actor: Actor, now: dat
         return False
     if reason := why_not_second(row, actor=actor):
         raise Refused(reason)
-    admit(row, from_on, actor=actor, now=now)
+    admit_member(row, from_on, actor=actor, now=now)
     return True
 
 
@@ -259,7 +264,7 @@ def approve_first(row: MembershipApplication, *, actor: Actor, now: datetime) ->
     audit.record(MembershipApplicationAction.FIRST_APPROVED, row, actor=actor, now=now, about=about)
 
 
-def admit(row: MembershipApplication, from_on: date, *, actor: Actor, now: datetime) -> None:
+def admit_member(row: MembershipApplication, from_on: date, *, actor: Actor, now: datetime) -> None:
     """Make the organisation a member, with all that follows from it."""
     first, after = applications_rules.first_period(row.tier.year, from_on)
     membership = start_membership(
@@ -286,7 +291,7 @@ def admit(row: MembershipApplication, from_on: date, *, actor: Actor, now: datet
     )
 
 
-def decline(
+def decline_application(
     row: MembershipApplication,
     reason: str,
     *,

@@ -13,9 +13,11 @@ from portal.members.audit_actions import MemberAction
 from portal.members.memberships import policy
 from portal.members.memberships.audit_actions import MembershipApplicationAction
 from portal.members.memberships.mails import applications as applications_mails
-from portal.members.memberships.queries import applications as applications_queries
-from portal.members.memberships.queries import prices
-from portal.members.memberships.queries import terms as terms_queries
+from portal.members.memberships.queries import (
+    applications as applications_queries,
+    prices,
+    terms as terms_queries,
+)
 from portal.members.memberships.queries.tier_requests import has_open_request
 from portal.members.memberships.rules import applications as applications_rules
 from portal.members.memberships.service.application_steps import (
@@ -110,7 +112,7 @@ def offer_to(row: MembershipApplication, *, now: datetime) -> JoiningOffer:
     )
 
 
-def begin(
+def begin_application(
     organisation: Organisation, tier: MembershipTier, *, actor: Actor, now: datetime
 ) -> MembershipApplication:
     """Begin an application, or return the organisation's open one."""
@@ -118,7 +120,7 @@ def begin(
         raise NotAllowed(CONFIRM_FIRST)
     if not actor.represents(organisation.id):
         raise NotAllowed
-    affiliations.lock(organisation.id)
+    affiliations.lock_organisation(organisation.id)
     require_unmerged(organisation.id)
     if existing := open_application(organisation):
         return existing
@@ -165,7 +167,7 @@ def require_no_request(organisation: Organisation, refusal: Sentence = ASKED_TO_
         raise Refused(refusal)
 
 
-def write(
+def edit_draft(
     row: MembershipApplication, draft: Draft, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
     """Change a draft. Nothing has to be there before it is sent."""
@@ -194,7 +196,7 @@ def stored_draft(row: MembershipApplication) -> dict[str, str]:
     }
 
 
-def submit(
+def submit_application(
     row: MembershipApplication, *, shown: str | None = None, actor: Actor, now: datetime
 ) -> None:
     """Send an application: what it costs and by when there is an answer is fixed with it.
@@ -229,7 +231,7 @@ def submit(
     )
 
 
-def answer(row: MembershipApplication, text: str, *, actor: Actor, now: datetime) -> None:
+def answer_question(row: MembershipApplication, text: str, *, actor: Actor, now: datetime) -> None:
     """Answer the question of staff. We answer as soon after as we promised at first, or later."""
     lock_application(row)
     step = JOINING.make("answer", row, actor=actor, now=now)
@@ -252,7 +254,9 @@ def answer(row: MembershipApplication, text: str, *, actor: Actor, now: datetime
     )
 
 
-def withdraw(row: MembershipApplication, reason: str, *, actor: Actor, now: datetime) -> None:
+def withdraw_application(
+    row: MembershipApplication, reason: str, *, actor: Actor, now: datetime
+) -> None:
     """Withdraw an application; whoever handles it hears of it."""
     lock_application(row)
     was_submitted = row.submitted_at is not None
@@ -299,15 +303,17 @@ def close_fulfilled(
         membership.invoice_reference = reference or membership.invoice_reference
         confirm_applicant(row.organisation, actor=actor, now=now)
     if row.submitted_at is None or row.tier_id != periods[-1].tier_id:
-        close(row, "supersede", MembershipApplicationAction.SUPERSEDED, actor=actor, now=now)
+        close_application(
+            row, "supersede", MembershipApplicationAction.SUPERSEDED, actor=actor, now=now
+        )
         return row if row.submitted_at else None
     with db.session.no_autoflush:  # the row meets its constraints only when it is approved
         row.membership = membership
-        close(row, "fulfil", MembershipApplicationAction.APPROVED, actor=actor, now=now)
+        close_application(row, "fulfil", MembershipApplicationAction.APPROVED, actor=actor, now=now)
     return row
 
 
-def close(
+def close_application(
     row: MembershipApplication,
     move: str,
     action: MembershipApplicationAction,

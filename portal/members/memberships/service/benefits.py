@@ -160,7 +160,7 @@ def write_use(
     )
     db.session.add(row)
     action = MembershipAction.BENEFIT_USED
-    record(action, membership, benefit, quantity=use.quantity, actor=actor, now=now)
+    audit_use(action, membership, benefit, quantity=use.quantity, actor=actor, now=now)
     return row
 
 
@@ -286,11 +286,11 @@ def write_reversal(use: BenefitUse, *, actor: Actor, now: datetime) -> BenefitUs
     )
     db.session.add(back)
     action = MembershipAction.BENEFIT_TAKEN_BACK
-    record(action, use.membership, use.benefit, quantity=use.quantity, actor=actor, now=now)
+    audit_use(action, use.membership, use.benefit, quantity=use.quantity, actor=actor, now=now)
     return back
 
 
-def record(
+def audit_use(
     action: MembershipAction,
     membership: Membership,
     benefit: Benefit,

@@ -34,7 +34,7 @@ class Enquiry:
     language: str = "en"
 
 
-def enquire(enquiry: Enquiry, *, key: UUID | None = None, now: datetime) -> MembershipEnquiry:
+def make_enquiry(enquiry: Enquiry, *, key: UUID | None = None, now: datetime) -> MembershipEnquiry:
     """Ask to become a member: thanked by mail, and put on the desk of staff.
 
     Once for each key, unless somebody went back to the form and corrected it.

@@ -37,7 +37,7 @@ def why_not_again(membership: Membership, *, actor: Actor) -> Sentence | None:
     return PROPOSED_ALREADY if db.session.scalar(open_one) else None
 
 
-def exclude(
+def exclude_member(
     membership: Membership,
     reason: str,
     *,
@@ -63,13 +63,13 @@ def exclude(
     )
     row.save_reason(by_language)
     db.session.add(row)
-    record(MembershipAction.EXCLUSION_PROPOSED, row, step=None, actor=actor, now=now)
+    audit_exclusion(MembershipAction.EXCLUSION_PROPOSED, row, step=None, actor=actor, now=now)
     if not terms.terms().two_exclude:
-        decide(row, actor=actor, now=now)
+        decide_exclusion(row, actor=actor, now=now)
     return row
 
 
-def decide(exclusion: Exclusion, *, actor: Actor, now: datetime) -> bool:
+def decide_exclusion(exclusion: Exclusion, *, actor: Actor, now: datetime) -> bool:
     """Exclude the member, from the day that was proposed or from today if that is past.
 
     Return whether it is decided. Where two have to, and the first may not decide any more, whoever
@@ -98,7 +98,7 @@ def decide(exclusion: Exclusion, *, actor: Actor, now: datetime) -> bool:
         actor=actor,
         now=now,
     )
-    record(MembershipAction.EXCLUSION_DECIDED, exclusion, step=step, actor=actor, now=now)
+    audit_exclusion(MembershipAction.EXCLUSION_DECIDED, exclusion, step=step, actor=actor, now=now)
     readers = exclusions.people_to_notify([membership.organisation_id], now=now)
     recipients = readers.get(membership.organisation_id, [])
     quotation = exclusion.quote_reason(exclusion.reason)
@@ -115,17 +115,17 @@ def propose_anew(exclusion: Exclusion, *, actor: Actor, now: datetime) -> None:
     """Propose what somebody proposed who may not do so any more."""
     step = EXCLUSION.make("propose_anew", exclusion, actor=actor, now=now)
     exclusion.proposed_by_id = actor.id
-    record(MembershipAction.EXCLUSION_PROPOSED, exclusion, step=step, actor=actor, now=now)
+    audit_exclusion(MembershipAction.EXCLUSION_PROPOSED, exclusion, step=step, actor=actor, now=now)
 
 
-def drop(exclusion: Exclusion, *, actor: Actor, now: datetime) -> None:
+def drop_exclusion(exclusion: Exclusion, *, actor: Actor, now: datetime) -> None:
     """Let a member stay whom somebody proposed to exclude."""
     step = EXCLUSION.make("drop", exclusion, actor=actor, now=now)
     exclusion.decided_by_id, exclusion.decided_at = actor.id, now
-    record(MembershipAction.EXCLUSION_DROPPED, exclusion, step=step, actor=actor, now=now)
+    audit_exclusion(MembershipAction.EXCLUSION_DROPPED, exclusion, step=step, actor=actor, now=now)
 
 
-def record(
+def audit_exclusion(
     action: MembershipAction, row: Exclusion, *, step: Step | None, actor: Actor, now: datetime
 ) -> None:
     """Write down what staff decide about an exclusion: among themselves."""

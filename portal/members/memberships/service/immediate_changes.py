@@ -11,7 +11,7 @@ from portal.members.memberships.service.application_steps import applicant_recip
 from portal.members.memberships.service.memberships import (
     Span,
     change_tier,
-    renew,
+    renew_membership,
     start_membership,
 )
 from portal.members.memberships.service.status_changes import (
@@ -114,7 +114,7 @@ def renew_at_once(
     require_one_approver(membership, tier, from_on)
     span = {"from_on": from_on, "to_on": to_on}
     had_lapsed = status_of(membership, now=now) is MembershipStatus.LAPSED
-    period = renew(membership, tier, **span, actor=actor, now=now)
+    period = renew_membership(membership, tier, **span, actor=actor, now=now)
     is_notified = answer_request(period, actor=actor, now=now)
     is_notified |= answer_application(membership, (from_on, to_on), actor=actor, now=now)
     if had_lapsed and not is_notified:

@@ -53,7 +53,7 @@ def to_remind(*, now: datetime) -> Sequence[UUID]:
     return db.session.scalars(statement.order_by(MembershipPeriod.id).limit(MOST)).all()
 
 
-def remind(id: UUID, *, now: datetime) -> None:
+def remind_of_lapse(id: UUID, *, now: datetime) -> None:
     """Tell the people of a member once until when it counts, if it still stands so."""
     statement = select(Membership).join(Membership.periods).where(MembershipPeriod.id == id)
     with_all = statement.options(

@@ -101,7 +101,7 @@ def start_membership(
                 MemberAction.MEMBERSHIP_REINSTATED if began else MemberAction.MEMBERSHIP_STARTED
             )
             add_period(came_back, tier, (from_on, to_on))
-            record(action, came_back, tier=tier, actor=actor, now=now)
+            audit_membership(action, came_back, tier=tier, actor=actor, now=now)
             return came_back
         db.session.flush()  # the old one is over before the new one begins
     row = Membership(
@@ -109,7 +109,7 @@ def start_membership(
     )
     row.periods.append(MembershipPeriod(tier=tier, from_on=from_on, to_on=to_on))
     db.session.add(row)
-    record(MemberAction.MEMBERSHIP_STARTED, row, tier=tier, actor=actor, now=now)
+    audit_membership(MemberAction.MEMBERSHIP_STARTED, row, tier=tier, actor=actor, now=now)
     return row
 
 
@@ -154,7 +154,7 @@ def reinstated_membership(
         raise Mistake("from_on", NUMBER_AT_STAKE)
     membership.ends_on = max(period.to_on for period in periods) + grace
     membership.end_reason = EndReason.LAPSED
-    record(MemberAction.MEMBERSHIP_ENDED, membership, actor=PORTAL, now=now)
+    audit_membership(MemberAction.MEMBERSHIP_ENDED, membership, actor=PORTAL, now=now)
     return None
 
 
@@ -172,7 +172,7 @@ def periods_of(membership: Membership) -> Sequence[MembershipPeriod]:
     return db.session.scalars(mine.order_by(MembershipPeriod.from_on)).all()
 
 
-def renew(
+def renew_membership(
     membership: Membership,
     tier: MembershipTier,
     *,
@@ -199,7 +199,7 @@ def renew(
     back = memberships.comes_back(periods, from_on, grace=grace)
     action = MemberAction.MEMBERSHIP_REINSTATED if back else MemberAction.MEMBERSHIP_RENEWED
     row = add_period(membership, tier, (from_on, to_on))
-    record(action, membership, tier=tier, actor=actor, now=now)
+    audit_membership(action, membership, tier=tier, actor=actor, now=now)
     return row
 
 
@@ -225,7 +225,9 @@ def take_back_period(
     last = memberships.period_to_take_back(periods_of(membership), today=today, now=now)
     if last is None or last.id != period_id:
         raise Refused(NOT_LAST)
-    record(MemberAction.PERIOD_TAKEN_BACK, membership, tier=last.tier, actor=actor, now=now)
+    audit_membership(
+        MemberAction.PERIOD_TAKEN_BACK, membership, tier=last.tier, actor=actor, now=now
+    )
     forget_quotes(last)
     db.session.delete(last)
     db.session.flush()
@@ -295,7 +297,7 @@ def end_membership(
     membership.ends_on, membership.end_reason = ends_on, reason
     membership.end_note = note or membership.end_note
     shown = "" if reason is EndReason.EXCLUDED else note  # all staff and colleagues read this line
-    record(MemberAction.MEMBERSHIP_ENDED, membership, note=shown, actor=actor, now=now)
+    audit_membership(MemberAction.MEMBERSHIP_ENDED, membership, note=shown, actor=actor, now=now)
 
 
 def change_tier(
@@ -319,7 +321,7 @@ def change_tier(
     if current.from_on == from_on:
         current.tier = tier
     else:
-        split(current, tier, from_on)
+        split_period(current, tier, from_on)
     for later in periods:
         if later.from_on > from_on:
             later.tier = tier
@@ -327,10 +329,10 @@ def change_tier(
     db.session.expire(membership, ["periods"])
     change = {"from_on": str(from_on), "former": former}
     action = MemberAction.TIER_OF_MEMBER_CHANGED
-    record(action, membership, tier=tier, details=change, actor=actor, now=now)
+    audit_membership(action, membership, tier=tier, details=change, actor=actor, now=now)
 
 
-def split(period: MembershipPeriod, tier: MembershipTier, from_on: date) -> None:
+def split_period(period: MembershipPeriod, tier: MembershipTier, from_on: date) -> None:
     """Let a period end where another of its year begins in another tier."""
     to_on, period.to_on = period.to_on, from_on
     db.session.flush()
@@ -345,7 +347,7 @@ def split(period: MembershipPeriod, tier: MembershipTier, from_on: date) -> None
     )
 
 
-def suspend(
+def suspend_membership(
     membership: Membership, from_on: date, *, to_on: date | None, actor: Actor, now: datetime
 ) -> None:
     """Suspend a membership from a day, perhaps to one; not before an earlier suspension is over."""
@@ -357,7 +359,7 @@ def suspend(
         raise Mistake("from_on", memberships.SUSPENDED_ALREADY)
     archive_suspension(membership)
     membership.suspended_from, membership.suspended_to = from_on, to_on
-    record(MemberAction.MEMBERSHIP_SUSPENDED, membership, actor=actor, now=now)
+    audit_membership(MemberAction.MEMBERSHIP_SUSPENDED, membership, actor=actor, now=now)
 
 
 def note_agreement(
@@ -367,7 +369,7 @@ def note_agreement(
     require_membership_staff(actor=actor)
     lock_membership(membership, now=now)
     membership.agreement_on = day
-    record(MemberAction.AGREEMENT_NOTED, membership, actor=actor, now=now)
+    audit_membership(MemberAction.AGREEMENT_NOTED, membership, actor=actor, now=now)
 
 
 def change_invoices(
@@ -390,7 +392,9 @@ def write_invoices(
     change = {"changed": [name for name in details if details[name] != getattr(membership, name)]}
     for name, value in details.items():
         setattr(membership, name, value)
-    record(MemberAction.INVOICES_CHANGED, membership, details=change, actor=actor, now=now)
+    audit_membership(
+        MemberAction.INVOICES_CHANGED, membership, details=change, actor=actor, now=now
+    )
 
 
 def archive_suspension(membership: Membership) -> None:
@@ -415,7 +419,7 @@ def lift_suspension(membership: Membership, *, actor: Actor, now: datetime) -> N
         membership.suspended_from = membership.suspended_to = None
     else:
         membership.suspended_to = today
-    record(MemberAction.SUSPENSION_LIFTED, membership, actor=actor, now=now)
+    audit_membership(MemberAction.SUSPENSION_LIFTED, membership, actor=actor, now=now)
 
 
 def take_back_suspension(membership: Membership, *, actor: Actor, now: datetime) -> None:
@@ -426,7 +430,9 @@ def take_back_suspension(membership: Membership, *, actor: Actor, now: datetime)
         raise Refused(NOT_SUSPENDED)
     days = {"from_on": str(membership.suspended_from), "to_on": str(membership.suspended_to or "")}
     membership.suspended_from = membership.suspended_to = None
-    record(MemberAction.SUSPENSION_TAKEN_BACK, membership, details=days, actor=actor, now=now)
+    audit_membership(
+        MemberAction.SUSPENSION_TAKEN_BACK, membership, details=days, actor=actor, now=now
+    )
 
 
 def lock_membership(membership: Membership, *, now: datetime) -> None:
@@ -438,7 +444,7 @@ def lock_membership(membership: Membership, *, now: datetime) -> None:
         raise Refused(OVER)
 
 
-def record(
+def audit_membership(
     action: MemberAction,
     membership: Membership,
     *,

@@ -51,7 +51,7 @@ def require_membership_staff(*, actor: Actor) -> None:
         raise NotAllowed
 
 
-def lock(tier_id: object) -> None:
+def lock_tier(tier_id: object) -> None:
     """Lock a tier until the transaction ends, to change its prices."""
     db.session.execute(
         select(MembershipTier.id).where(MembershipTier.id == tier_id).with_for_update()
@@ -61,7 +61,7 @@ def lock(tier_id: object) -> None:
 def add_price(tier: MembershipTier, terms: PriceTerms, *, actor: Actor, now: datetime) -> TierPrice:
     """Say what a year costs from a day on. The price that holds then ends the day before."""
     require_membership_staff(actor=actor)
-    lock(tier.id)
+    lock_tier(tier.id)
     others = db.session.scalars(
         select(TierPrice).where(TierPrice.tier_id == tier.id, TierPrice.band == terms.band)
     ).all()
@@ -71,22 +71,22 @@ def add_price(tier: MembershipTier, terms: PriceTerms, *, actor: Actor, now: dat
         raise Mistake("to_on" if wrong is applications.NO_LENGTH else "from_on", wrong)
     if before is not None:
         before.to_on = terms.from_on
-        record(MembershipApplicationAction.PRICE_ENDED, before, actor=actor, now=now)
+        audit_tier(MembershipApplicationAction.PRICE_ENDED, before, actor=actor, now=now)
     row = TierPrice(tier=tier, created_at=now, **asdict(terms))
     db.session.add(row)
-    record(MembershipApplicationAction.PRICE_ADDED, row, actor=actor, now=now)
+    audit_tier(MembershipApplicationAction.PRICE_ADDED, row, actor=actor, now=now)
     return row
 
 
 def end_price(row: TierPrice, to_on: date, *, actor: Actor, now: datetime) -> None:
     """Say until when a price holds; `to_on` is the first day without it."""
     require_membership_staff(actor=actor)
-    lock(row.tier_id)
+    lock_tier(row.tier_id)
     db.session.refresh(row)
     if wrong := applications.wrong_price(prices.prices_beside(row), row.from_on, to_on):
         raise Mistake("to_on", wrong)
     row.to_on = to_on
-    record(MembershipApplicationAction.PRICE_ENDED, row, actor=actor, now=now)
+    audit_tier(MembershipApplicationAction.PRICE_ENDED, row, actor=actor, now=now)
 
 
 def take_away_price(row: TierPrice, *, actor: Actor, now: datetime) -> None:
@@ -95,7 +95,7 @@ def take_away_price(row: TierPrice, *, actor: Actor, now: datetime) -> None:
     The one that ended for it goes on, until the next.
     """
     require_membership_staff(actor=actor)
-    lock(row.tier_id)
+    lock_tier(row.tier_id)
     db.session.refresh(row)
     if not applications.is_new_price(row, today=today(now=now)):
         raise Refused(BEGUN)
@@ -105,11 +105,11 @@ def take_away_price(row: TierPrice, *, actor: Actor, now: datetime) -> None:
     if before := next((other for other in others if other.to_on == row.from_on), None):
         later = (other.from_on for other in others if other.from_on > row.from_on)
         before.to_on = min(later, default=None)
-    record(MembershipApplicationAction.PRICE_TAKEN_AWAY, row, actor=actor, now=now)
+    audit_tier(MembershipApplicationAction.PRICE_TAKEN_AWAY, row, actor=actor, now=now)
     db.session.delete(row)
 
 
-def record(
+def audit_tier(
     action: MembershipApplicationAction, row: TierPrice, *, actor: Actor, now: datetime
 ) -> None:
     """Write in the timeline of a kind of membership what became of a price."""

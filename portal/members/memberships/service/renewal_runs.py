@@ -13,10 +13,9 @@ from portal.members.audit_actions import MemberAction
 from portal.members.memberships import policy
 from portal.members.memberships.audit_actions import MembershipAction
 from portal.members.memberships.mails import memberships as memberships_mails
-from portal.members.memberships.queries import exclusions
-from portal.members.memberships.queries import renewals as renewals_queries
-from portal.members.memberships.service.memberships import record
-from portal.members.memberships.service.renewals import add_tallies, lock_run, stop
+from portal.members.memberships.queries import exclusions, renewals as renewals_queries
+from portal.members.memberships.service.memberships import audit_membership
+from portal.members.memberships.service.renewals import add_tallies, lock_run, stop_run
 from portal.members.memberships.service.tier_requests import close_fulfilled
 from portal.members.memberships.workflow import RENEWAL
 from portal.members.organisations.rules import memberships as memberships_rules
@@ -54,13 +53,13 @@ def renew_batch(run_id: UUID, *, now: datetime) -> bool:
         return False
     actor = starting_actor(run, now=now)
     if not policy.runs_renewals(actor, run):
-        stop(run, actor=PORTAL, now=now)
+        stop_run(run, actor=PORTAL, now=now)
         return False
     lines = next_lines(run)
     if not lines:
-        finish(run, actor=actor, now=now)
+        finish_run(run, actor=actor, now=now)
         return False
-    renewed = list(renew(lines, actor=actor, now=now))
+    renewed = list(renew_members(lines, actor=actor, now=now))
     store_prices([line for line, _company in renewed])
     tier_ids = {line.membership_id: line.tier_id for line, _company in renewed}
     close_fulfilled(tier_ids, actor=actor, now=now)
@@ -72,7 +71,7 @@ def renew_batch(run_id: UUID, *, now: datetime) -> bool:
     )
     run.reached, run.moved_at = lines[-1].number, now
     run.handled += len(lines)
-    mail.queue(*letters(renewed, now=now))
+    mail.queue(*renewal_letters(renewed, now=now))
     return True
 
 
@@ -92,7 +91,7 @@ def starting_actor(run: RenewalRun, *, now: datetime) -> Actor:
     return actor_of(db.session.get_one(Person, run.confirmed_by_id), now=now)
 
 
-def renew(
+def renew_members(
     lines: Sequence[RenewalLine], *, actor: Actor, now: datetime
 ) -> Iterator[tuple[RenewalLine, Organisation]]:
     """Give each member its period, and return those that got one, with their companies."""
@@ -112,10 +111,10 @@ def renew(
         and is_whole_or_last(line, members[line.membership_id], tiers[line.tier_id])
         and companies[line.organisation_id].confirmed_at is not None
     ]
-    db.session.add_all(period(line, now=now) for line in good)
+    db.session.add_all(period_of(line, now=now) for line in good)
     for line in good:
         member, tier = members[line.membership_id], tiers[line.tier_id]
-        record(MemberAction.MEMBERSHIP_RENEWED, member, tier=tier, actor=actor, now=now)
+        audit_membership(MemberAction.MEMBERSHIP_RENEWED, member, tier=tier, actor=actor, now=now)
         yield line, companies[line.organisation_id]
 
 
@@ -148,7 +147,7 @@ def is_whole_or_last(line: RenewalLine, membership: Membership, tier: Membership
     return line.to_on in (after, membership.ends_on)
 
 
-def period(line: RenewalLine, *, now: datetime) -> MembershipPeriod:
+def period_of(line: RenewalLine, *, now: datetime) -> MembershipPeriod:
     """Return the period that a line gives."""
     return MembershipPeriod(
         created_at=now,
@@ -167,7 +166,7 @@ def store_prices(lines: Sequence[RenewalLine]) -> None:
         line.price_ore, line.vat_code = prices[line.id]
 
 
-def letters(
+def renewal_letters(
     renewed: Sequence[tuple[RenewalLine, Organisation]], *, now: datetime
 ) -> Iterator[Letter]:
     """Tell the people of each member that it goes on."""
@@ -191,7 +190,7 @@ def tier_name(tier: MembershipTier) -> Bilingual:
     return Bilingual(tier.name_en, tier.name_nb)
 
 
-def finish(run: RenewalRun, *, actor: Actor, now: datetime) -> None:
+def finish_run(run: RenewalRun, *, actor: Actor, now: datetime) -> None:
     """Mark a run as finished."""
     step = RENEWAL.make("finish", run, actor=PORTAL, now=now)
     run.finished_at = run.moved_at = now

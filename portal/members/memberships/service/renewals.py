@@ -41,7 +41,7 @@ TOO_LATE = Sentence(N_("The run has started. Stop it first, or change the member
 Tally = Mapping[str, int]
 
 
-def begin(
+def begin_run(
     last_from: date,
     last_until: date,
     *,
@@ -84,7 +84,7 @@ def lock_run(run_id: UUID) -> RenewalRun:
     return db.session.get_one(RenewalRun, run_id, with_for_update=True, populate_existing=True)
 
 
-def gather(run_id: UUID, *, now: datetime) -> bool:
+def gather_members(run_id: UUID, *, now: datetime) -> bool:
     """Look up the next members of a run; after the last show it. Return whether there is more."""
     row = lock_run(run_id)
     if row.state is not RenewalState.GATHERING:
@@ -115,7 +115,7 @@ def plan_line(each: ResultRow, *, today: date) -> dict[str, object]:
         "tier_id": each.tier_id,
         "from_on": from_on,
         "to_on": min(to_on, each.ends_on) if outlasts_grace(each) else to_on,
-        "verdict": verdict(each, today=today),
+        "verdict": verdict_for(each, today=today),
     }
 
 
@@ -124,7 +124,7 @@ def outlasts_grace(each: ResultRow) -> bool:
     return each.ends_on is not None and each.ends_on > each.to_on + cluster.grace()
 
 
-def verdict(each: Any, *, today: date) -> RenewalVerdict:
+def verdict_for(each: Any, *, today: date) -> RenewalVerdict:
     """Say whether a member is renewed, or why not."""
     if each.ends_on is not None and not outlasts_grace(each):
         return RenewalVerdict.RESIGNED
@@ -157,7 +157,7 @@ def leave_out(line: RenewalLine, *, out: bool, actor: Actor, now: datetime) -> N
     audit.record(action, line, actor=actor, now=now, about=about)
 
 
-def start(run: RenewalRun, version: int | None, *, actor: Actor, now: datetime) -> None:
+def start_run(run: RenewalRun, version: int | None, *, actor: Actor, now: datetime) -> None:
     """Have the members of a run renewed as its preview says; one that was stopped goes on."""
     if run.version != version:
         raise Refused(MEANWHILE)
@@ -169,7 +169,7 @@ def start(run: RenewalRun, version: int | None, *, actor: Actor, now: datetime) 
     audit.record(MembershipAction.RENEWALS_STARTED, run, actor=actor, now=now, about=about)
 
 
-def stop(run: RenewalRun, *, actor: Actor, now: datetime) -> None:
+def stop_run(run: RenewalRun, *, actor: Actor, now: datetime) -> None:
     """Stop a run after the lot in hand. What is renewed stays so; it can go on from there."""
     row = lock_run(run.id)
     step = RENEWAL.make("stop", row, actor=actor, now=now)
@@ -178,7 +178,7 @@ def stop(run: RenewalRun, *, actor: Actor, now: datetime) -> None:
     audit.record(MembershipAction.RENEWALS_STOPPED, row, actor=actor, now=now, about=about)
 
 
-def discard(run: RenewalRun, *, actor: Actor, now: datetime) -> None:
+def discard_run(run: RenewalRun, *, actor: Actor, now: datetime) -> None:
     """Throw a run away before it renewed anybody."""
     step = RENEWAL.make("discard", run, actor=actor, now=now)
     run.moved_at = now

@@ -16,10 +16,10 @@ from portal.members.memberships.service.memberships import (
     BY_HAND,
     MEMBER_ALREADY,
     OVER,
+    audit_membership,
     lock_membership,
     lock_organisation,
     periods_of,
-    record,
 )
 from portal.members.memberships.service.status_changes import status_of
 from portal.members.organisations.queries import organisations
@@ -35,7 +35,7 @@ OTHER_DAY = Sentence(
 )
 
 
-def resign(
+def give_notice(
     membership: Membership, why: str, *, shown: str | None = None, actor: Actor, now: datetime
 ) -> None:
     """Give notice for a member: the membership ends when the statutes say.
@@ -55,10 +55,10 @@ def resign(
         raise Mistake("sure", OTHER_DAY)
     membership.notice_given_on, membership.end_note = given_on, why
     membership.ends_on, membership.end_reason = ends_on, EndReason.RESIGNED
-    record(MemberAction.RESIGNED, membership, note=why, actor=actor, now=now)
+    audit_membership(MemberAction.RESIGNED, membership, note=why, actor=actor, now=now)
     last = ends_on - timedelta(days=1)
     write = mails.left_at_once if ends_on <= given_on else mails.notice_given
-    notify(membership, partial(write, membership, last, who=actor), now=now)
+    notify_member_and_staff(membership, partial(write, membership, last, who=actor), now=now)
 
 
 def withdraw_notice(
@@ -83,11 +83,11 @@ def withdraw_notice(
     membership.notice_given_on, membership.end_note = None, ""
     membership.ends_on = membership.end_reason = None
     action = MemberAction.EXCLUSION_TAKEN_BACK if was_excluded else MemberAction.NOTICE_WITHDRAWN
-    record(action, membership, actor=actor, now=now)
+    audit_membership(action, membership, actor=actor, now=now)
     has_applied = over and applications.close_fulfilled(membership, actor=actor, now=now)
     if was_told or has_applied:
         write = partial(mails.notice_withdrawn, has_lapsed=has_lapsed(membership, now=now))
-        notify(membership, partial(write, membership, who=actor), now=now)
+        notify_member_and_staff(membership, partial(write, membership, who=actor), now=now)
 
 
 def make_way_for(membership: Membership, *, actor: Actor, now: datetime) -> None:
@@ -134,7 +134,7 @@ class NoticeLetter(Protocol):
         """Write it to somebody."""
 
 
-def notify(membership: Membership, write: NoticeLetter, *, now: datetime) -> None:
+def notify_member_and_staff(membership: Membership, write: NoticeLetter, *, now: datetime) -> None:
     """Write to the people of a member, and to the staff who look after membership."""
     id = membership.organisation_id
     people = exclusions.people_to_notify([id], now=now).get(id, [])

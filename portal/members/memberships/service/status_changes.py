@@ -130,7 +130,7 @@ def announce_return(membership: Membership, from_on: date, *, now: datetime) -> 
     is_unseen = from_on < today or (from_on == today and (membership.id, Turn.LAPSED) in told)
     if is_unseen and status_of(membership, now=now) in STANDS[Turn.REINSTATED]:
         note_return(membership, from_on, now=now)
-        mail.queue(*letters([(membership, Turn.REINSTATED)], now=now))
+        mail.queue(*status_letters([(membership, Turn.REINSTATED)], now=now))
 
 
 def notify_part(day: date, after: UUID | None, *, now: datetime) -> UUID | None:
@@ -153,7 +153,7 @@ def notify_part(day: date, after: UUID | None, *, now: datetime) -> UUID | None:
             about = AuditContext(organisation_id=row.organisation_id)
             audit.record(ACTIONS[turn], row, actor=PORTAL, now=now, about=about)
         news = [(row, turn) for row, turn in turned if is_news(row, turn, day=day, now=now)]
-        mail.queue(*letters(news, now=now))
+        mail.queue(*status_letters(news, now=now))
     return rows[-1].id if len(rows) == LOT else None
 
 
@@ -202,7 +202,7 @@ def is_news(row: Membership, turn: MembershipTurn, *, day: date, now: datetime) 
     return status_of(row, now=now) in STANDS[turn]
 
 
-def letters(
+def status_letters(
     turned: Sequence[tuple[Membership, MembershipTurn]], *, now: datetime
 ) -> Iterator[Letter]:
     """Write to the people of each membership what became of it."""

@@ -11,10 +11,10 @@ from portal.members.audit_actions import MemberAction
 from portal.members.memberships.mails import memberships as mails
 from portal.members.memberships.queries import exclusions, tier_changes
 from portal.members.memberships.service.memberships import (
+    audit_membership,
     lock_membership,
     lock_organisation,
     periods_of,
-    record,
     require_membership_staff,
 )
 from portal.members.organisations.service import seats
@@ -45,7 +45,9 @@ def take_back_tier_change(membership: Membership, *, actor: Actor, now: datetime
     restore_tiers(periods, first, former)
     db.session.flush()
     db.session.expire(membership, ["periods"])
-    record(MemberAction.TIER_CHANGE_TAKEN_BACK, membership, tier=tier, actor=actor, now=now)
+    audit_membership(
+        MemberAction.TIER_CHANGE_TAKEN_BACK, membership, tier=tier, actor=actor, now=now
+    )
     announce_tier(membership, tier, first, is_back=True, now=now)
 
 

@@ -14,8 +14,7 @@ from portal.extensions import db
 from portal.members.memberships import policy
 from portal.members.memberships.audit_actions import MembershipAction
 from portal.members.memberships.mails import memberships as memberships_mails
-from portal.members.memberships.queries import exclusions, tier_requests
-from portal.members.memberships.queries import terms as terms_queries
+from portal.members.memberships.queries import exclusions, terms as terms_queries, tier_requests
 from portal.members.memberships.queries.period_prices import next_period_start
 from portal.members.memberships.rules import periods as periods_rules
 from portal.members.memberships.service import applications
@@ -24,7 +23,7 @@ from portal.members.memberships.service.memberships import (
     lock_membership,
     lock_organisation,
     periods_of,
-    renew,
+    renew_membership,
 )
 from portal.members.memberships.service.status_changes import note_return
 from portal.members.memberships.workflow import TIER_REQUEST
@@ -92,7 +91,7 @@ def request_tier(
     )
     db.session.add(row)
     db.session.flush()
-    record(MembershipAction.REQUEST_SENT, row, note=request.message, actor=actor, now=now)
+    audit_request(MembershipAction.REQUEST_SENT, row, note=request.message, actor=actor, now=now)
     others = people_who_work_on(StaffRole.MEMBERSHIP, outside=membership.organisation_id, now=now)
     mail.queue(*(memberships_mails.tier_requested(row, who=actor, to=each) for each in others))
     return row
@@ -118,7 +117,7 @@ def why_waiting(membership: Membership) -> Sentence | None:
     return APPLIED if application and application.submitted_at else None
 
 
-def grant(row: TierRequest, from_on: date | None, *, actor: Actor, now: datetime) -> bool:
+def grant_request(row: TierRequest, from_on: date | None, *, actor: Actor, now: datetime) -> bool:
     """Agree to what a member asked for; return whether it is done.
 
     Where two decide about such a kind, the first is kept, and the second, who is somebody else,
@@ -130,7 +129,7 @@ def grant(row: TierRequest, from_on: date | None, *, actor: Actor, now: datetime
     if waits_for_first(row, now=now):
         step = TIER_REQUEST.make("approve_first", row, actor=actor, now=now)
         row.first_approved_by_id, row.first_approved_at = actor.id, now
-        record(MembershipAction.REQUEST_FIRST, row, step, actor=actor, now=now)
+        audit_request(MembershipAction.REQUEST_FIRST, row, step, actor=actor, now=now)
         return False
     if is_first_approver(row, actor=actor):
         raise Refused(ANOTHER)
@@ -142,7 +141,7 @@ def grant(row: TierRequest, from_on: date | None, *, actor: Actor, now: datetime
         if wrong.field == "from_on" and row.takes is TierRequestTakes.AT_ONCE:
             raise
         raise Refused(wrong.reason) from wrong  # the page asks for nothing else
-    record(MembershipAction.REQUEST_GRANTED, row, step, actor=actor, now=now)
+    audit_request(MembershipAction.REQUEST_GRANTED, row, step, actor=actor, now=now)
     applications.close_fulfilled(row.membership, actor=actor, now=now)  # a draft, if there is one
     note_return(row.membership, first, now=now)
     announce_grant(row, first, now=now)
@@ -182,7 +181,7 @@ def close_fulfilled(
     for row in fulfilled:
         step = TIER_REQUEST.make("grant", row, actor=actor, now=now)
         row.decided_by_id, row.decided_at = actor.id, now
-        record(MembershipAction.REQUEST_GRANTED, row, step, actor=actor, now=now)
+        audit_request(MembershipAction.REQUEST_GRANTED, row, step, actor=actor, now=now)
     return fulfilled
 
 
@@ -237,11 +236,11 @@ def apply_request(row: TierRequest, from_on: date | None, *, actor: Actor, now: 
         change_tier(membership, row.tier, from_on=first, actor=actor, now=now)
     else:
         first, after = memberships_rules.next_span(first, row.tier.year)
-        renew(membership, row.tier, from_on=first, to_on=after, actor=actor, now=now)
+        renew_membership(membership, row.tier, from_on=first, to_on=after, actor=actor, now=now)
     return first
 
 
-def decline(
+def decline_request(
     row: TierRequest,
     reason: str,
     *,
@@ -254,7 +253,7 @@ def decline(
     step = TIER_REQUEST.make("decline", row, actor=actor, now=now)
     row.decided_by_id, row.decided_at, row.answer = actor.id, now, reason
     row.save_reason(by_language)
-    record(MembershipAction.REQUEST_DECLINED, row, step, note=reason, actor=actor, now=now)
+    audit_request(MembershipAction.REQUEST_DECLINED, row, step, note=reason, actor=actor, now=now)
     mail.queue(
         *(
             memberships_mails.tier_request_declined(row, to=each)
@@ -263,12 +262,12 @@ def decline(
     )
 
 
-def withdraw(row: TierRequest, *, actor: Actor, now: datetime) -> None:
+def withdraw_request(row: TierRequest, *, actor: Actor, now: datetime) -> None:
     """Take back what was asked for."""
     lock_request(row)
     step = TIER_REQUEST.make("withdraw", row, actor=actor, now=now)
     row.decided_by_id, row.decided_at = actor.id, now
-    record(MembershipAction.REQUEST_WITHDRAWN, row, step, actor=actor, now=now)
+    audit_request(MembershipAction.REQUEST_WITHDRAWN, row, step, actor=actor, now=now)
 
 
 def lock_request(row: TierRequest) -> None:
@@ -283,7 +282,7 @@ def people_to_notify(row: TierRequest, *, now: datetime) -> list[Person]:
     return exclusions.people_to_notify([organisation_id], now=now).get(organisation_id, [])
 
 
-def record(
+def audit_request(
     action: MembershipAction,
     row: TierRequest,
     step: Step | None = None,

@@ -34,7 +34,7 @@ class ByTwo:
     kinds: Collection[str]
 
 
-def change(row: Cluster, rule: ByTwo, *, actor: Actor, now: datetime) -> None:
+def change_rule(row: Cluster, rule: ByTwo, *, actor: Actor, now: datetime) -> None:
     """Say what two have to agree on from now on."""
     if not policy.changes_two_person_rule(actor, row):
         raise NotAllowed

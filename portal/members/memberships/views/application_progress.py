@@ -5,8 +5,7 @@ from datetime import datetime
 
 from portal.core.wording import N_, Sentence
 from portal.members.memberships.service.application_steps import is_overdue
-from portal.models import JoiningState as S
-from portal.models import MembershipApplication
+from portal.models import JoiningState as S, MembershipApplication
 from portal.platform.cluster import today
 from portal.platform.language import translate
 

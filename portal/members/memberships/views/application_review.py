@@ -17,8 +17,11 @@ from portal.members.memberships.forms.application_review import (
     DeferForm,
     ResumeForm,
 )
-from portal.members.memberships.queries import application_queue, prices
-from portal.members.memberships.queries import applications as applications_queries
+from portal.members.memberships.queries import (
+    application_queue,
+    applications as applications_queries,
+    prices,
+)
 from portal.members.memberships.queries.application_queue import ApplicationFilter
 from portal.members.memberships.rules.applications import first_period
 from portal.members.memberships.service import application_review
@@ -127,7 +130,7 @@ def assign_joining(row: MembershipApplication, form: AssignForm) -> ResponseRetu
         return redirect_to_application(row)
     actor, now = current_actor(), request_time()
     handler = people.person(form.chosen_handler_id(), actor=actor)
-    application_review.assign(row, handler, actor=actor, now=now)
+    application_review.assign_application(row, handler, actor=actor, now=now)
     flash(_("%(name)s looks after it now.", name=handler.name))
     return redirect_to_application(row)
 
@@ -141,7 +144,9 @@ def ask_joining(row: MembershipApplication, form: AskForm) -> ResponseReturnValu
         return form.page(
             "members/applications/ask.html", row=row, promise=prices.joining_terms(), closed=closed
         )
-    application_review.ask(row, form.question.data or "", actor=current_actor(), now=request_time())
+    application_review.ask_applicants(
+        row, form.question.data or "", actor=current_actor(), now=request_time()
+    )
     flash_read_by(
         applicant_recipients(row),
         _("The question is sent. Until there is an answer, it is their turn."),
@@ -156,7 +161,7 @@ def defer_joining(row: MembershipApplication, form: DeferForm) -> ResponseReturn
     if not form.accepted:
         closed = JOINING.why_closed("defer", row, actor=current_actor())
         return form.page("members/applications/defer.html", row=row, closed=closed)
-    application_review.defer(
+    application_review.defer_application(
         row,
         form.until.data,
         reason=form.reason.data or "",
@@ -175,7 +180,9 @@ def defer_joining(row: MembershipApplication, form: DeferForm) -> ResponseReturn
 def resume_joining(row: MembershipApplication, form: ResumeForm) -> ResponseReturnValue:
     """Take an application up again before its day."""
     shown = form.shown.data or None
-    application_review.resume(row, shown=shown, actor=current_actor(), now=request_time())
+    application_review.resume_application(
+        row, shown=shown, actor=current_actor(), now=request_time()
+    )
     flash(_("It is back in the queue."))
     return redirect_to_application(row)
 
@@ -192,7 +199,7 @@ def approve_joining(row: MembershipApplication, form: ApproveForm) -> ResponseRe
     if not form.accepted:
         return approval_page(row, form)
     before = row.first_approved_by
-    is_member = application_review.approve(
+    is_member = application_review.approve_application(
         row, form.from_on.data, actor=current_actor(), now=request_time()
     )
     if is_member:
@@ -232,7 +239,7 @@ def decline_joining(row: MembershipApplication, form: DeclineForm) -> ResponseRe
     if not form.accepted:
         may = JOINING.offers("decline", row, actor=current_actor())
         return form.page("members/applications/decline.html", row=row, may=may)
-    application_review.decline(
+    application_review.decline_application(
         row,
         form.reason.data or "",
         by_language=form.reason_by_language(),

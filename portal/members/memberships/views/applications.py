@@ -16,9 +16,11 @@ from portal.members.memberships.forms.applications import (
     SendForm,
     WithdrawForm,
 )
-from portal.members.memberships.queries import applications as applications_queries
-from portal.members.memberships.queries import prices
-from portal.members.memberships.queries import prices as prices_queries
+from portal.members.memberships.queries import (
+    applications as applications_queries,
+    prices,
+    prices as prices_queries,
+)
 from portal.members.memberships.queries.applications import queue_position
 from portal.members.memberships.queries.tiers import tier
 from portal.members.memberships.rules import applications as applications_rules
@@ -45,7 +47,9 @@ def begin_joining(form: BeginForm) -> ResponseReturnValue:
         )
     organisation = applications_queries.organisation(form.chosen_organisation_id(), actor=actor)
     kind = require_found(prices_queries.tier_by_code(str(form.tier.data)))
-    row = applications_service.begin(organisation, kind, actor=actor, now=request_time())
+    row = applications_service.begin_application(
+        organisation, kind, actor=actor, now=request_time()
+    )
     return redirect(url_for(".edit_joining", id=row.id))
 
 
@@ -112,7 +116,7 @@ def edit_joining(row: MembershipApplication, form: DraftForm) -> ResponseReturnV
     actor = current_actor()
     draft = form.draft(tier(form.tier_id(), actor=actor))
     version = form.edited_version.data
-    applications_service.write(row, draft, version=version, actor=actor, now=request_time())
+    applications_service.edit_draft(row, draft, version=version, actor=actor, now=request_time())
     return redirect(url_for(".send_joining", id=row.id))
 
 
@@ -122,7 +126,9 @@ def send_joining(row: MembershipApplication, form: SendForm) -> ResponseReturnVa
     """Look a draft over with its price, and send it."""
     if form.accepted:
         shown = form.shown.data or None
-        applications_service.submit(row, shown=shown, actor=current_actor(), now=request_time())
+        applications_service.submit_application(
+            row, shown=shown, actor=current_actor(), now=request_time()
+        )
         flash(_("Your application is here. An e-mail confirms it."))
         return redirect(url_for(".joining", id=row.id))
     if row.state is not JoiningState.DRAFT:
@@ -153,7 +159,7 @@ def answer_joining(row: MembershipApplication, form: AnswerForm) -> ResponseRetu
         messages = applications_queries.messages(row.id)
         may = row.state is JoiningState.ASKED
         return form.page("members/applications/answer.html", row=row, messages=messages, may=may)
-    applications_service.answer(
+    applications_service.answer_question(
         row, form.text.data or "", actor=current_actor(), now=request_time()
     )
     flash(_("Your answer is here. We go on with the application."))
@@ -168,6 +174,8 @@ def withdraw_joining(row: MembershipApplication, form: WithdrawForm) -> Response
     if not form.accepted:
         may = JOINING.offers("withdraw", row, actor=actor)
         return form.page("members/applications/withdraw.html", row=row, may=may)
-    applications_service.withdraw(row, form.reason.data or "", actor=actor, now=request_time())
+    applications_service.withdraw_application(
+        row, form.reason.data or "", actor=actor, now=request_time()
+    )
     flash(_("The application is withdrawn."))
     return redirect(url_for(".joining", id=row.id))

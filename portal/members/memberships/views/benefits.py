@@ -9,8 +9,7 @@ from flask_babel import gettext as _
 from portal.members.blueprint import bp
 from portal.members.memberships import policy
 from portal.members.memberships.forms.benefits import BenefitForm, UseForm
-from portal.members.memberships.queries import benefits as benefits_queries
-from portal.members.memberships.queries import tiers
+from portal.members.memberships.queries import benefits as benefits_queries, tiers
 from portal.members.memberships.service import benefits as benefits_service
 from portal.models import Benefit, BenefitUse, Membership, MembershipTier
 from portal.web.access import allows, current_actor, request_time

@@ -21,7 +21,7 @@ from portal.web.access import allows, current_actor, everyone, request_time, sig
 def enquire(form: EnquiryForm) -> ResponseReturnValue:
     """Let anybody tell the cluster that they would like to join, and ask first."""
     if form.accepted:
-        enquiries_service.enquire(form.enquiry(), key=form.key.data, now=request_time())
+        enquiries_service.make_enquiry(form.enquiry(), key=form.key.data, now=request_time())
         return redirect(url_for(".joined"))
     return form.page("members/enquire.html")
 

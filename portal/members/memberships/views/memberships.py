@@ -14,10 +14,12 @@ from portal.members.memberships.forms.memberships import (
     SuspendForm,
     TierForm,
 )
-from portal.members.memberships.queries import terms as terms_queries
-from portal.members.memberships.queries import tiers as tiers_queries
-from portal.members.memberships.service import immediate_changes, memberships
-from portal.members.memberships.service import tiers as tiers_service
+from portal.members.memberships.queries import terms as terms_queries, tiers as tiers_queries
+from portal.members.memberships.service import (
+    immediate_changes,
+    memberships,
+    tiers as tiers_service,
+)
 from portal.members.organisations import policy as organisations_policy
 from portal.members.organisations.queries import organisations
 from portal.models import Membership, MembershipTier, Organisation
@@ -149,7 +151,9 @@ def suspend(membership: Membership, form: SuspendForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("members/suspend.html", organisation=membership.organisation)
     first, after = form.from_on.data, form.to_on.data
-    memberships.suspend(membership, first, to_on=after, actor=current_actor(), now=request_time())
+    memberships.suspend_membership(
+        membership, first, to_on=after, actor=current_actor(), now=request_time()
+    )
     flash(_("The suspension is noted."))
     return redirect_to_membership(membership.organisation.slug)
 

@@ -16,15 +16,17 @@ from portal.members.memberships.queries import (
     benefits,
     exclusions,
     period_prices,
+    terms as terms_queries,
     tier_changes,
+    tier_requests as tier_requests_queries,
     tiers,
 )
-from portal.members.memberships.queries import terms as terms_queries
-from portal.members.memberships.queries import tier_requests as tier_requests_queries
 from portal.members.memberships.rules import periods
-from portal.members.memberships.service import memberships as memberships_service
-from portal.members.memberships.service import resignations
-from portal.members.memberships.service import tier_requests as tier_requests_service
+from portal.members.memberships.service import (
+    memberships as memberships_service,
+    resignations,
+    tier_requests as tier_requests_service,
+)
 from portal.members.organisations import policy as organisations_policy
 from portal.members.organisations.queries import organisations
 from portal.members.organisations.rules import memberships
@@ -58,14 +60,14 @@ def membership(organisation: Organisation) -> ResponseReturnValue:
         membership=row,
         status=status,
         tier_request=tier_requests_queries.latest_request(row, actor=current_actor()),
-        **following(later),
-        **dates(row, status=status),
-        **kind(row, status=status),
+        **following_period(later),
+        **membership_dates(row, status=status),
+        **period_details(row, status=status),
         **permissions(row, organisation),
     )
 
 
-def following(later: Membership | None) -> dict[str, object]:
+def following_period(later: Membership | None) -> dict[str, object]:
     """Return the first period of the membership that follows, and which can be taken back."""
     now = request_time()
     coming = later.periods if later else ()
@@ -77,7 +79,7 @@ def following(later: Membership | None) -> dict[str, object]:
     }
 
 
-def dates(row: Membership, *, status: MembershipStatus | None) -> dict[str, object]:
+def membership_dates(row: Membership, *, status: MembershipStatus | None) -> dict[str, object]:
     """Return what a page tells of a membership; of one that lapsed, until when it may come back."""
     today = cluster.today(now=request_time())
     over = max((period.to_on for period in row.periods), default=today)
@@ -97,7 +99,7 @@ def dates(row: Membership, *, status: MembershipStatus | None) -> dict[str, obje
     }
 
 
-def kind(row: Membership, *, status: MembershipStatus | None) -> dict[str, object]:
+def period_details(row: Membership, *, status: MembershipStatus | None) -> dict[str, object]:
     """Return a membership's period with its price and benefits: of today, or of its first day."""
     today = cluster.today(now=request_time())
     begins_on = periods.next_start(row.periods, today)
@@ -144,7 +146,9 @@ def resign(membership: Membership, form: ResignForm) -> ResponseReturnValue:
     if not form.accepted:
         return notice_page(membership, form)
     why, shown = form.why.data or "", form.shown.data or None
-    resignations.resign(membership, why, shown=shown, actor=current_actor(), now=request_time())
+    resignations.give_notice(
+        membership, why, shown=shown, actor=current_actor(), now=request_time()
+    )
     if resignations.is_over(membership, now=request_time()):
         flash(_("Notice is given, and the membership has ended."))
     else:
@@ -211,6 +215,6 @@ def ask_about_membership(membership: Membership, form: AskForm) -> ResponseRetur
 @allows(memberships_policy.withdraws_tier_request, on=tier_requests_queries.own_request, form=Form)
 def withdraw_tier_request(row: TierRequest, form: Form) -> ResponseReturnValue:
     """Take back what was asked for."""
-    tier_requests_service.withdraw(row, actor=current_actor(), now=request_time())
+    tier_requests_service.withdraw_request(row, actor=current_actor(), now=request_time())
     flash(_("Taken back. The membership stays as it is."))
     return redirect_to_membership(row.membership)

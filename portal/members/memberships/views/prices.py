@@ -10,8 +10,7 @@ from portal.members.accounts import policy as accounts_policy
 from portal.members.blueprint import bp
 from portal.members.memberships import policy as memberships_policy
 from portal.members.memberships.forms.prices import EndPriceForm, PriceForm, PromiseForm
-from portal.members.memberships.queries import prices as prices_queries
-from portal.members.memberships.queries import tiers
+from portal.members.memberships.queries import prices as prices_queries, tiers
 from portal.members.memberships.rules import applications
 from portal.members.memberships.service import prices as prices_service
 from portal.models import MembershipTier, TierPrice

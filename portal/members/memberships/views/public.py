@@ -7,8 +7,7 @@ from flask import render_template, request
 from flask.typing import ResponseReturnValue
 
 from portal.members.blueprint import bp
-from portal.members.memberships.queries import prices as prices_queries
-from portal.members.memberships.queries import terms as terms_queries
+from portal.members.memberships.queries import prices as prices_queries, terms as terms_queries
 from portal.members.memberships.rules import applications
 from portal.models import PriceBand, SizeClass, TierPrice
 from portal.platform.cluster import today

@@ -48,7 +48,7 @@ def new_renewals(form: RenewalsForm) -> ResponseReturnValue:
     """Choose the members of a new run; nobody is renewed yet."""
     if not form.accepted:
         return form.page("members/memberships/renewals_new.html")
-    run = renewals_service.begin(
+    run = renewals_service.begin_run(
         form.last_from.data,
         form.last_until.data,
         tier=form.chosen_tier(),
@@ -125,7 +125,7 @@ def line_cells(row: ResultRow) -> list[object]:
 def start_renewals(run: RenewalRun, form: StartForm) -> ResponseReturnValue:
     """Have the members of a run renewed as its preview says."""
     if form.accepted:
-        renewals_service.start(
+        renewals_service.start_run(
             run, form.edited_version.data, actor=current_actor(), now=request_time()
         )
     return redirect_to_run(run)
@@ -135,7 +135,7 @@ def start_renewals(run: RenewalRun, form: StartForm) -> ResponseReturnValue:
 @allows(memberships_policy.runs_renewals, on=renewals_queries.run, form=Form)
 def stop_renewals(run: RenewalRun, form: Form) -> ResponseReturnValue:
     """Stop a run."""
-    renewals_service.stop(run, actor=current_actor(), now=request_time())
+    renewals_service.stop_run(run, actor=current_actor(), now=request_time())
     flash(_("The run is stopped. Who is renewed stays so; it can go on from there."))
     return redirect_to_run(run)
 
@@ -144,7 +144,7 @@ def stop_renewals(run: RenewalRun, form: Form) -> ResponseReturnValue:
 @allows(memberships_policy.runs_renewals, on=renewals_queries.run, form=Form)
 def discard_renewals(run: RenewalRun, form: Form) -> ResponseReturnValue:
     """Throw a run away."""
-    renewals_service.discard(run, actor=current_actor(), now=request_time())
+    renewals_service.discard_run(run, actor=current_actor(), now=request_time())
     flash(_("The run is thrown away. Nobody was renewed."))
     return redirect(url_for(".renewals"))
 

@@ -9,13 +9,18 @@ from portal.members.accounts.approval_messages import first_approval_message
 from portal.members.blueprint import bp
 from portal.members.memberships import policy as memberships_policy
 from portal.members.memberships.forms.terms import ChangeTierForm, ExcludeForm, TermsForm
-from portal.members.memberships.queries import exclusions as exclusions_queries
-from portal.members.memberships.queries import terms as terms_queries
-from portal.members.memberships.queries import tiers
+from portal.members.memberships.queries import (
+    exclusions as exclusions_queries,
+    terms as terms_queries,
+    tiers,
+)
 from portal.members.memberships.rules import periods
-from portal.members.memberships.service import exclusions as exclusions_service
-from portal.members.memberships.service import immediate_changes, tier_changes
-from portal.members.memberships.service import terms as terms_service
+from portal.members.memberships.service import (
+    exclusions as exclusions_service,
+    immediate_changes,
+    terms as terms_service,
+    tier_changes,
+)
 from portal.members.memberships.views.own_membership import redirect_to_membership
 from portal.models import Exclusion, ExclusionState, Membership
 from portal.platform import cluster
@@ -74,7 +79,7 @@ def exclude(membership: Membership, form: ExcludeForm) -> ResponseReturnValue:
         return form.page(
             "members/memberships/exclude.html", organisation=organisation, two=two, closed=closed
         )
-    row = exclusions_service.exclude(
+    row = exclusions_service.exclude_member(
         membership,
         form.reason.data or "",
         by_language=form.reason_by_language(),
@@ -120,7 +125,7 @@ def exclusion(row: Exclusion) -> ResponseReturnValue:
 def decide_exclusion(row: Exclusion, form: Form) -> ResponseReturnValue:
     """Exclude a member as somebody else proposed."""
     before = row.proposed_by
-    if exclusions_service.decide(row, actor=current_actor(), now=request_time()):
+    if exclusions_service.decide_exclusion(row, actor=current_actor(), now=request_time()):
         text = _("The member is excluded, and its representatives get an e-mail.")
         flash_written_to(row.membership.organisation_id, text)
     else:
@@ -132,6 +137,6 @@ def decide_exclusion(row: Exclusion, form: Form) -> ResponseReturnValue:
 @allows(memberships_policy.decides_exclusion, on=exclusions_queries.exclusion, form=Form)
 def drop_exclusion(row: Exclusion, form: Form) -> ResponseReturnValue:
     """Let a member stay."""
-    exclusions_service.drop(row, actor=current_actor(), now=request_time())
+    exclusions_service.drop_exclusion(row, actor=current_actor(), now=request_time())
     flash(_("The exclusion is dropped. The member stays."))
     return redirect(url_for(".exclusions_list"))

@@ -20,7 +20,7 @@ from portal.web.access import allows, current_actor, request_time, signed_in
 from portal.web.flashes import flash_written_to
 
 
-def queue() -> ResponseReturnValue:
+def redirect_to_queue() -> ResponseReturnValue:
     """Go back to what waits."""
     return redirect(url_for(".tier_requests"))
 
@@ -41,12 +41,12 @@ def tier_request(row: TierRequest, form: AgreeForm) -> ResponseReturnValue:
         return show_request(row, form)
     day = form.from_on.data if "from_on" in form else None
     before = row.first_approved_by
-    if tier_requests_service.grant(row, day, actor=current_actor(), now=request_time()):
+    if tier_requests_service.grant_request(row, day, actor=current_actor(), now=request_time()):
         text = _("Agreed. The membership is changed, and its people get an e-mail.")
         flash_written_to(row.membership.organisation_id, text)
     else:
         flash(first_approval_message(before))
-    return queue()
+    return redirect_to_queue()
 
 
 def show_request(row: TierRequest, form: AgreeForm) -> ResponseReturnValue:
@@ -76,7 +76,7 @@ def decline_tier_request(row: TierRequest, form: RefuseForm) -> ResponseReturnVa
             return redirect(url_for(".tier_request", id=row.id))
         organisation = row.membership.organisation
         return form.page("members/memberships/decline.html", row=row, organisation=organisation)
-    tier_requests_service.decline(
+    tier_requests_service.decline_request(
         row,
         form.reason.data or "",
         by_language=form.reason_by_language(),
@@ -84,4 +84,4 @@ def decline_tier_request(row: TierRequest, form: RefuseForm) -> ResponseReturnVa
         now=request_time(),
     )
     flash_written_to(row.membership.organisation_id, _("It is declined, and the member knows why."))
-    return queue()
+    return redirect_to_queue()

@@ -19,6 +19,6 @@ def decided_by_two(row: Cluster, form: ByTwoForm) -> ResponseReturnValue:
     """Say what nobody of the staff decides alone."""
     if not form.accepted:
         return form.page("members/two_person_rule/decided_by_two.html")
-    two_person_rule.change(row, form.chosen_rule(), actor=current_actor(), now=request_time())
+    two_person_rule.change_rule(row, form.chosen_rule(), actor=current_actor(), now=request_time())
     flash(_("Saved."), "good")
     return redirect(url_for(".decided_by_two"))

@@ -2,8 +2,7 @@
 
 from uuid import UUID
 
-from flask_babel import gettext
-from flask_babel import lazy_gettext as _
+from flask_babel import gettext, lazy_gettext as _
 from wtforms import BooleanField, EmailField, Field, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import Optional, StopValidation

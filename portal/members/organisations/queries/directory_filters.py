@@ -11,8 +11,15 @@ from sqlalchemy.orm import aliased
 from portal.core.alphabet import name_key, search_words
 from portal.core.vocabulary import Word
 from portal.extensions import db
-from portal.models import Organisation, OrganisationService, Service, ServiceSide, SizeClass, Tag
-from portal.models import organisation_tag as tagged
+from portal.models import (
+    Organisation,
+    OrganisationService,
+    Service,
+    ServiceSide,
+    SizeClass,
+    Tag,
+    organisation_tag as tagged,
+)
 from portal.models.members.membership import shown_to_all
 from portal.platform import language
 from portal.platform.cluster import counting_days

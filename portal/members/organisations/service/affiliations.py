@@ -45,7 +45,7 @@ MERGED = Sentence(N_("This account became a part of another one of the same pers
 SAME = Sentence(N_("This person has that role already."))
 
 
-def lock(organisation_id: UUID) -> None:
+def lock_organisation(organisation_id: UUID) -> None:
     """Lock an organisation until the transaction ends, to change who belongs to it."""
     db.session.execute(
         select(Organisation.id).where(Organisation.id == organisation_id).with_for_update()
@@ -73,7 +73,7 @@ def live_affiliation(person_id: UUID, organisation_id: UUID) -> Affiliation | No
     )
 
 
-def grant(
+def grant_role(
     person: Person,
     organisation: Organisation,
     *,
@@ -87,7 +87,7 @@ def grant(
 
     With `quiet`, other rooms send no letters about it.
     """
-    lock(organisation.id)
+    lock_organisation(organisation.id)
     require_unmerged(organisation.id)
     require_not_merged(person.id)
     before = live_affiliation(person.id, organisation.id)
@@ -107,7 +107,7 @@ def grant(
     )
     with signals.around(() if quiet else signals.ROLES_CHANGING, organisation.id, now=now):
         if before:
-            close(before, actor=actor, now=now)
+            close_affiliation(before, actor=actor, now=now)
         db.session.add(row)
         db.session.flush()
     if before and quiet:
@@ -133,7 +133,7 @@ def close_join_request(row: Affiliation, *, actor: Actor, now: datetime) -> None
         request.answered_at, request.answered_by_id = now, actor.id
 
 
-def close(row: Affiliation, *, actor: Actor, now: datetime, reason: str = "") -> None:
+def close_affiliation(row: Affiliation, *, actor: Actor, now: datetime, reason: str = "") -> None:
     """End a role at once. The caller checks rights.
 
     One that was given while this transaction waited for its lock ends at its own start.
@@ -161,7 +161,7 @@ def leave_organisation(
     a successor where one is needed. It is not `watched` where the caller watches a whole merge.
     """
     with signals.around(signals.ROLES_CHANGING if watched else (), row.organisation_id, now=now):
-        close(row, actor=actor, now=now, reason=reason)
+        close_affiliation(row, actor=actor, now=now, reason=reason)
         acting = update(LoginSession).where(
             LoginSession.person_id == row.person_id,
             LoginSession.acting_id == row.organisation_id,
@@ -231,7 +231,7 @@ def why_must_stay(row: Affiliation, *, actor: Actor) -> Sentence | None:
     return None if db.session.scalar(others) else LAST
 
 
-def affiliate(
+def affiliate_person(
     person: Person,
     organisation: Organisation,
     *,
@@ -242,7 +242,9 @@ def affiliate(
     now: datetime,
 ) -> Affiliation:
     """Give somebody a role in an organisation; another role that they had there ends."""
-    row = grant(person, organisation, role=role, title=title, quiet=quiet, actor=actor, now=now)
+    row = grant_role(
+        person, organisation, role=role, title=title, quiet=quiet, actor=actor, now=now
+    )
     audit.record(
         MemberAction.AFFILIATED,
         row,
@@ -262,11 +264,11 @@ def change_role(
     row: Affiliation, role: AffiliationRole, *, actor: Actor, now: datetime
 ) -> Affiliation:
     """End what somebody is in an organisation and make them something else."""
-    lock(row.organisation_id)
+    lock_organisation(row.organisation_id)
     db.session.refresh(row)
     if ended := why_ended(row):
         raise Refused(ended)
-    new = grant(row.person, row.organisation, role=role, actor=actor, now=now)
+    new = grant_role(row.person, row.organisation, role=role, actor=actor, now=now)
     audit.record(
         MemberAction.ROLE_CHANGED,
         new,
@@ -297,7 +299,7 @@ def end_affiliation(row: Affiliation, *, actor: Actor, now: datetime) -> None:
 
     They are told, unless they did it themselves.
     """
-    lock(row.organisation_id)
+    lock_organisation(row.organisation_id)
     db.session.refresh(row)
     guard_last(row, actor=actor)
     if row.person_id != actor.id:

@@ -106,7 +106,7 @@ def store_accounts(
     A figure missing from the answer stays, unless the year now has another currency.
     """
     if accounts is None:
-        remove(CompanyAccounts, organisation_id)
+        remove_from_source(CompanyAccounts, organisation_id)
     row = insert(CompanyAccounts)
     same = row.excluded.currency == CompanyAccounts.currency
     changes: dict[str, SQLColumnExpression[object]] = {
@@ -130,7 +130,7 @@ def store_group(
     Links missing from the answer have ended, and stay as history.
     """
     if current_links is None:
-        remove(CompanyGroupLink, organisation_id)
+        remove_from_source(CompanyGroupLink, organisation_id)
     row = insert(CompanyGroupLink)
     keys = [CompanyGroupLink.organisation_id, CompanyGroupLink.parent, CompanyGroupLink.child]
     changes = {name: row.excluded[name] for name in (*LINK, "asked_at", "ended_on")}
@@ -150,7 +150,7 @@ def store_group(
     db.session.execute(ended.values(ended_on=today(now=now)))
 
 
-def remove(
+def remove_from_source(
     model: type[CompanyAccounts | CompanyGroupLink | CompanyRecord], organisation_id: UUID
 ) -> None:
     """Remove what one register told of an organisation."""
@@ -159,11 +159,11 @@ def remove(
 
 def remove_figures(organisation_id: UUID) -> None:
     """Remove the accounts and the group of an organisation."""
-    remove(CompanyAccounts, organisation_id)
-    remove(CompanyGroupLink, organisation_id)
+    remove_from_source(CompanyAccounts, organisation_id)
+    remove_from_source(CompanyGroupLink, organisation_id)
 
 
 def remove_all(organisation_id: UUID) -> None:
     """Remove all that registers told of an organisation by a number that it does not have."""
     remove_figures(organisation_id)
-    remove(CompanyRecord, organisation_id)
+    remove_from_source(CompanyRecord, organisation_id)

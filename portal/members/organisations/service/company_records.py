@@ -89,7 +89,7 @@ def store_record(
     if company and company.legal_form == SOLE_PROPRIETOR:
         organisation.legal_form = SOLE_PROPRIETOR
     elif company and not record.name:
-        complete(organisation, company, now=now)
+        fill_empty_fields(organisation, company, now=now)
     source = company or RegisteredCompany(number="", name="")
     if source.industry_code and not organisation.industry_code:  # what staff corrected stays
         organisation.industry_code = source.industry_code
@@ -122,7 +122,9 @@ def ask_later(organisation: Organisation, *, now: datetime) -> None:
     db.session.add(record)
 
 
-def complete(organisation: Organisation, company: RegisteredCompany, *, now: datetime) -> None:
+def fill_empty_fields(
+    organisation: Organisation, company: RegisteredCompany, *, now: datetime
+) -> None:
     """Add what an organisation left empty, when its register is heard for the first time.
 
     What it wrote itself stays, and what it empties later stays empty.
@@ -155,7 +157,7 @@ def follow_rename(organisation_id: UUID, *, now: datetime) -> None:
         record.news_since = None
 
 
-def leave(record: CompanyRecord, *, actor: Actor, now: datetime) -> None:
+def ignore_register(record: CompanyRecord, *, actor: Actor, now: datetime) -> None:
     """Leave an organisation as it is, whatever the register says."""
     record.news_since = None
     about = AuditContext(organisation_id=record.organisation_id, note=record.name, internal=True)

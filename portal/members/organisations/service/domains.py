@@ -23,7 +23,7 @@ def add_domain(
     That it is at once for an administrator of a confirmed organisation who proved an address
     there by mail, and for staff, who vouch for it.
     """
-    affiliations.lock(organisation.id)
+    affiliations.lock_organisation(organisation.id)
     if reason := domains_rules.wrong_domain(domain):
         raise Mistake("domain", reason)
     existing = [row.domain for row in domains_queries.domains_of(organisation.id, actor=actor)]
@@ -38,7 +38,7 @@ def add_domain(
     )
     db.session.add(row)
     if method := proof_of(row, actor=actor):
-        confirm(row, method, actor=actor, now=now)
+        confirm_domain(row, method, actor=actor, now=now)
     audit.record(
         DomainAction.ADDED, row, actor=actor, now=now, about=domain_audit_context(row, actor=actor)
     )
@@ -56,7 +56,9 @@ def proof_of(row: OrganisationDomain, *, actor: Actor) -> DomainProof | None:
     )
 
 
-def confirm(row: OrganisationDomain, method: DomainProof, *, actor: Actor, now: datetime) -> None:
+def confirm_domain(
+    row: OrganisationDomain, method: DomainProof, *, actor: Actor, now: datetime
+) -> None:
     """Take a domain as the organisation's, and tell its administrators."""
     row.verified_at, row.verified_by_id, row.method = now, actor.id, method
     mail.queue(
@@ -72,7 +74,7 @@ def verify_domain(row: OrganisationDomain, *, actor: Actor, now: datetime) -> No
         return
     if domains_queries.is_verified(row.domain):
         raise Refused(domains_rules.OTHERS)
-    confirm(row, DomainProof.STAFF, actor=actor, now=now)
+    confirm_domain(row, DomainProof.STAFF, actor=actor, now=now)
     audit.record(
         DomainAction.VERIFIED,
         row,

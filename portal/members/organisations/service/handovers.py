@@ -30,7 +30,7 @@ def hand_over(
     row: Succession, successor: Person, *, ends: bool, actor: Actor, now: datetime
 ) -> None:
     """Give a colleague the role. `ends` also ends what the earlier holder still is there."""
-    affiliations.lock(row.organisation_id)
+    affiliations.lock_organisation(row.organisation_id)
     db.session.refresh(row)
     step = SUCCESSION.make("hand_over", row, actor=actor, now=now)
     row.closed_at, row.closed_by_id, row.successor_id = now, actor.id, successor.id
@@ -41,7 +41,9 @@ def hand_over(
     if affiliation is None or successor.state is not PersonState.ACTIVE or is_gone:
         raise Mistake("successor", NOT_HERE)
     if row.role not in COVERS[affiliation.role]:
-        new = affiliations.grant(successor, row.organisation, role=row.role, actor=actor, now=now)
+        new = affiliations.grant_role(
+            successor, row.organisation, role=row.role, actor=actor, now=now
+        )
         affiliations.announce_role(new, actor=actor, now=now)
     former = holder_affiliation(row)
     if ends and former is not None:
@@ -62,13 +64,13 @@ def invite_successor(
 ) -> Invitation:
     """Invite somebody to the role. It is handed over when they accept."""
     invitee = invitations.Invitee(email=email, role=row.role, language=language)
-    invitation, _secret = invitations.invite(row.organisation, invitee, actor=actor, now=now)
+    invitation, _secret = invitations.invite_person(row.organisation, invitee, actor=actor, now=now)
     return invitation
 
 
-def drop(row: Succession, *, actor: Actor, now: datetime) -> None:
+def drop_succession(row: Succession, *, actor: Actor, now: datetime) -> None:
     """Say that nobody is needed in this role."""
-    affiliations.lock(row.organisation_id)
+    affiliations.lock_organisation(row.organisation_id)
     db.session.refresh(row)
     step = SUCCESSION.make("drop", row, actor=actor, now=now)
     row.closed_at, row.closed_by_id = now, actor.id

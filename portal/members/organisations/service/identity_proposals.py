@@ -18,7 +18,7 @@ from portal.members.organisations.service import company_figures
 from portal.members.organisations.service.affiliations import (
     administrators_of,
     live_affiliation,
-    lock,
+    lock_organisation,
 )
 from portal.members.organisations.service.organisations import lock_number
 from portal.members.organisations.workflow import PROPOSAL
@@ -61,7 +61,7 @@ def identity_of(row: Organisation | OrganisationProposal) -> Identity:
     return Identity(**{name: getattr(row, name) for name in Identity.__annotations__})
 
 
-def check(identity: Identity, organisation: Organisation) -> None:
+def check_number(identity: Identity, organisation: Organisation) -> None:
     """Require a valid number that no other organisation has."""
     kind, number, country = identity.number_kind, identity.number, identity.country
     if wrong := organisations.wrong_number(kind, number or "", country):
@@ -70,7 +70,7 @@ def check(identity: Identity, organisation: Organisation) -> None:
         raise Mistake("number", TAKEN)
 
 
-def propose(
+def propose_identity(
     organisation: Organisation,
     identity: Identity,
     *,
@@ -81,7 +81,7 @@ def propose(
     """Ask staff for another name, number or country. Another proposal that waits is replaced."""
     if not policy.edits_organisation(actor, organisation):
         raise NotAllowed
-    lock(organisation.id)
+    lock_organisation(organisation.id)
     waiting, proposal = open_proposal(organisation), (identity, message, actor.id)
     if waiting and (identity_of(waiting), waiting.message, waiting.proposed_by_id) == proposal:
         return waiting
@@ -95,7 +95,7 @@ def propose_names(
     organisation: Organisation, names: Mapping[str, str], *, actor: Actor, now: datetime
 ) -> None:
     """Propose the names that were changed, with all else that waits. The caller checks rights."""
-    lock(organisation.id)
+    lock_organisation(organisation.id)
     before = open_proposal(organisation)
     changed = {key: name for key, name in names.items() if name != getattr(organisation, key)}
     identity = Identity(**(vars(identity_of(before or organisation)) | changed))
@@ -135,11 +135,11 @@ def replace_proposal(
     now: datetime,
 ) -> OrganisationProposal:
     """Add a proposal in the place of the open one. The caller checks rights."""
-    lock(organisation.id)
+    lock_organisation(organisation.id)
     if identity == identity_of(organisation):
         raise Mistake("display_name", NOTHING)
-    check(identity, organisation)
-    replace(organisation, actor=actor, now=now)
+    check_number(identity, organisation)
+    supersede_proposal(organisation, actor=actor, now=now)
     row = OrganisationProposal(
         organisation=organisation,
         message=message,
@@ -154,7 +154,7 @@ def replace_proposal(
     return row
 
 
-def replace(organisation: Organisation, *, actor: Actor, now: datetime) -> None:
+def supersede_proposal(organisation: Organisation, *, actor: Actor, now: datetime) -> None:
     """Close the open proposal as replaced. The caller checks rights."""
     waits = select(OrganisationProposal).where(
         OrganisationProposal.organisation_id == organisation.id,
@@ -166,13 +166,13 @@ def replace(organisation: Organisation, *, actor: Actor, now: datetime) -> None:
     db.session.flush()
 
 
-def apply(organisation: Organisation, identity: Identity, *, now: datetime) -> None:
+def apply_identity(organisation: Organisation, identity: Identity, *, now: datetime) -> None:
     """Give an organisation its new identity. Its address stays, so that links go on working.
 
     What a register said of another number goes; it is asked about the new one.
     """
     lock_number(identity.country, identity.number)
-    check(identity, organisation)
+    check_number(identity, organisation)
     if identity.number != organisation.number:
         organisation.legal_form = ""
         if db.session.scalar(select(CompanyRecord.name).filter_by(organisation_id=organisation.id)):
@@ -195,19 +195,19 @@ def change_identity(
     """Change names, number or country at once: staff, who have checked them."""
     if not policy.checks_identity(actor, organisation):
         raise NotAllowed
-    lock(organisation.id)
+    lock_organisation(organisation.id)
     if identity == identity_of(organisation):
         raise Mistake("display_name", NOTHING)
     if version is not None:
         theirs = asdict(identity_of(organisation)) | {"number": organisation.number or ""}
         require_version(organisation, version, theirs=theirs)
-    apply(organisation, identity, now=now)
+    apply_identity(organisation, identity, now=now)
     if row := open_proposal(organisation):
         write = identity_proposals.changed_by_staff
         if identity == identity_of(row):
             write = identity_proposals.change_accepted
         mail.queue(*(write(row, person) for person in people_to_notify(row)))
-    replace(organisation, actor=actor, now=now)
+    supersede_proposal(organisation, actor=actor, now=now)
     behalf = None if actor.belongs_to(organisation.id) else organisation.id
     about = AuditContext(organisation_id=organisation.id, on_behalf_of_id=behalf)
     audit.record(MemberAction.IDENTITY_CHANGED, organisation, actor=actor, now=now, about=about)
@@ -215,12 +215,12 @@ def change_identity(
 
 def accept_proposal(row: OrganisationProposal, *, actor: Actor, now: datetime) -> None:
     """Make the change that an organisation asked for."""
-    lock(row.organisation_id)
+    lock_organisation(row.organisation_id)
     db.session.refresh(row)
     step = PROPOSAL.make("accept", row, actor=actor, now=now)
     record_answer(row, actor=actor, now=now)
     try:
-        apply(row.organisation, identity_of(row), now=now)
+        apply_identity(row.organisation, identity_of(row), now=now)
     except Mistake as mistake:
         raise Refused(mistake.reason) from mistake
     mail.queue(

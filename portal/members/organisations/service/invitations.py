@@ -55,14 +55,14 @@ class Invitee:
     language: str = "en"
 
 
-def invite(
+def invite_person(
     organisation: Organisation, wish: Invitee, *, actor: Actor, now: datetime
 ) -> tuple[Invitation, str]:
     """Send somebody an invitation. Return it with the secret that only the letter holds.
 
     Until staff confirmed the organisation, nothing that its people write goes along.
     """
-    affiliations.lock(organisation.id)
+    affiliations.lock_organisation(organisation.id)
     require_unmerged(organisation.id)
     refuse_needless(organisation, wish.email)
     if is_own_address(wish.email, actor=actor):
@@ -122,7 +122,9 @@ def refuse_needless(organisation: Organisation, email: str) -> None:
         raise Mistake("email", BELONGS_ALREADY)
 
 
-def resend(row: Invitation, *, key: UUID | None = None, actor: Actor, now: datetime) -> str:
+def resend_invitation(
+    row: Invitation, *, key: UUID | None = None, actor: Actor, now: datetime
+) -> str:
     """Send an invitation once more: with a new secret, and good for two weeks from now.
 
     Return the secret; nothing if it was sent with this key already.
@@ -158,7 +160,7 @@ def send_anew(row: Invitation, *, actor: Actor, now: datetime) -> str:
     return token
 
 
-def revoke(row: Invitation, *, actor: Actor, now: datetime) -> None:
+def revoke_invitation(row: Invitation, *, actor: Actor, now: datetime) -> None:
     """Take an invitation back."""
     step = INVITATION.make("revoke", row, actor=actor, now=now)
     row.answered_at = now
@@ -178,7 +180,7 @@ def accept_invitation(row: Invitation, *, actor: Actor, now: datetime) -> Affili
     person = db.session.get_one(Person, actor.id)
     affiliation = affiliations.live_affiliation(person.id, row.organisation_id)
     if affiliation is None or RANKS.index(affiliation.role) < RANKS.index(row.role):
-        affiliation = affiliations.grant(
+        affiliation = affiliations.grant_role(
             person, row.organisation, role=row.role, actor=actor, now=now
         )
     about = AuditContext(organisation_id=row.organisation_id, step=step)

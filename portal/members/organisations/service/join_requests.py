@@ -56,7 +56,7 @@ def ask_to_join(
     """Ask to belong to an organisation: its administrators answer, or staff when it has none."""
     if not actor.verified:
         raise NotAllowed(CONFIRM_FIRST)
-    affiliations.lock(organisation.id)
+    affiliations.lock_organisation(organisation.id)
     require_unmerged(organisation.id)
     if reason := why_not_again(organisation, actor=actor):
         raise Refused(reason)
@@ -86,7 +86,7 @@ def accept_request(row: JoinRequest, role: AffiliationRole, *, actor: Actor, now
     step = REQUEST.make("accept", row, actor=actor, now=now)
     record_answer(row, actor=actor, now=now)
     if not affiliations.live_affiliation(row.person_id, row.organisation_id):
-        affiliations.grant(row.person, row.organisation, role=role, actor=actor, now=now)
+        affiliations.grant_role(row.person, row.organisation, role=role, actor=actor, now=now)
     mail.queue_to_notified(organisations.join_answered(row, accepted=True))
     about = AuditContext(organisation_id=row.organisation_id, step=step, note=row.person.name)
     audit.record(MemberAction.JOIN_ACCEPTED, row, actor=actor, now=now, about=about)

@@ -125,7 +125,7 @@ def create_organisation(
     if logo:
         save_logo(row, logo, actor=actor)
     role = AffiliationRole.ADMINISTRATOR
-    affiliations.grant(holder, row, role=role, actor=actor, now=now)
+    affiliations.grant_role(holder, row, role=role, actor=actor, now=now)
     behalf = row.id if holder.id != actor.id else None
     about = AuditContext(organisation_id=row.id, on_behalf_of_id=behalf)
     audit.record(MemberAction.ORGANISATION_CREATED, row, actor=actor, now=now, about=about)
@@ -277,7 +277,9 @@ def fingerprint(row: Organisation) -> str:
     return short_hash(row.display_name, row.legal_name, row.number, row.country)
 
 
-def confirm(row: Organisation, *, seen: str | None = None, actor: Actor, now: datetime) -> None:
+def confirm_organisation(
+    row: Organisation, *, seen: str | None = None, actor: Actor, now: datetime
+) -> None:
     """Confirm an organisation as checked by staff."""
     if row.confirmed_at is not None:
         raise Refused(CONFIRMED)

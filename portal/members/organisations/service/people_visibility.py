@@ -11,7 +11,7 @@ from portal.platform import audit
 from portal.platform.audit import AuditContext
 
 
-def choose(reaches: Mapping[Field, Reach], *, actor: Actor, now: datetime) -> None:
+def choose_visibility(reaches: Mapping[Field, Reach], *, actor: Actor, now: datetime) -> None:
     """Say who sees which detail, from this moment on."""
     person = db.session.get_one(Person, actor.id, with_for_update=True)
     row = people_visibility.choice(actor=actor)

@@ -33,6 +33,6 @@ def take_registered_name(record: CompanyRecord, form: Form) -> ResponseReturnVal
 @allows(policy.compares_with_register, on=queries.company_record, form=Form)
 def leave_registered_name(record: CompanyRecord, form: Form) -> ResponseReturnValue:
     """Leave everything as it is here."""
-    service.leave(record, actor=current_actor(), now=request_time())
+    service.ignore_register(record, actor=current_actor(), now=request_time())
     flash(_("It stays as it is."))
     return redirect(url_for(".organisation", slug=record.organisation.slug))

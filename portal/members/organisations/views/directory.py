@@ -6,8 +6,11 @@ from flask.typing import ResponseReturnValue
 from portal.core.alphabet import name_key
 from portal.members.accounts.views.redirects import redirect_from_former
 from portal.members.blueprint import bp
-from portal.members.organisations.queries import directory as directory_queries
-from portal.members.organisations.queries import directory_filters, profile
+from portal.members.organisations.queries import (
+    directory as directory_queries,
+    directory_filters,
+    profile,
+)
 from portal.members.organisations.queries.viewers import viewer_at
 from portal.models import Organisation, Service, SizeClass
 from portal.platform.language import translate

@@ -9,10 +9,8 @@ from portal.members.blueprint import bp
 from portal.members.organisations import policy as organisations_policy
 from portal.members.organisations.forms.domains import DomainForm
 from portal.members.organisations.forms.organisations import AskForm
-from portal.members.organisations.queries import domains as domains_queries
-from portal.members.organisations.queries import organisations
-from portal.members.organisations.service import domains as domains_service
-from portal.members.organisations.service import join_requests
+from portal.members.organisations.queries import domains as domains_queries, organisations
+from portal.members.organisations.service import domains as domains_service, join_requests
 from portal.models import Organisation, OrganisationDomain
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.forms.form import Form

@@ -8,8 +8,11 @@ from portal.members.accounts import policy as accounts_policy
 from portal.members.blueprint import bp
 from portal.members.organisations import policy as organisations_policy
 from portal.members.organisations.forms.identity_proposals import DeclineForm, IdentityForm
-from portal.members.organisations.queries import company_records, organisations
-from portal.members.organisations.queries import identity_proposals as identity_proposals_queries
+from portal.members.organisations.queries import (
+    company_records,
+    identity_proposals as identity_proposals_queries,
+    organisations,
+)
 from portal.members.organisations.service import identity_proposals as identity_proposals_service
 from portal.members.organisations.workflow import PROPOSAL
 from portal.models import Organisation, OrganisationProposal
@@ -46,7 +49,7 @@ def save_identity(organisation: Organisation, form: IdentityForm, *, at_once: bo
         flash(_("The change is made."))
         return
     message = form.message.data or ""
-    identity_proposals_service.propose(
+    identity_proposals_service.propose_identity(
         organisation, new_identity, message=message, actor=actor, now=now
     )
     flash(_("The cluster’s staff look at it. You get an e-mail when they have."))

@@ -23,13 +23,16 @@ from portal.members.organisations.panels import OF_MEMBER
 from portal.members.organisations.queries import (
     company_figures,
     contact_notes,
+    organisations as organisations_queries,
     profile,
     staff_tasks,
 )
-from portal.members.organisations.queries import organisations as organisations_queries
 from portal.members.organisations.queries.timeline import organisation_timeline
-from portal.members.organisations.service import company_records, join_requests
-from portal.members.organisations.service import organisations as organisations_service
+from portal.members.organisations.service import (
+    company_records,
+    join_requests,
+    organisations as organisations_service,
+)
 from portal.members.organisations.service.organisations import CONFIRM_FIRST
 from portal.members.organisations.service.registered_companies import facts_of, registration_of
 from portal.members.organisations.workflow import REQUEST
@@ -205,14 +208,14 @@ def edit_organisation(organisation: Organisation, form: OrganisationForm) -> Res
     """Change what an organisation tells of itself, and what of it is public."""
     if not form.accepted:
         return form.page("members/edit_organisation.html", organisation=organisation)
-    save(organisation, form)
+    save_changes(organisation, form)
     flash(_("The page is saved."))
     if organisations_service.proposes_names(organisation, form.facts(), actor=current_actor()):
         flash(_("The new name is shown once the cluster’s staff have checked it."))
     return redirect(url_for(".preview", slug=organisation.slug))
 
 
-def save(organisation: Organisation, form: OrganisationForm) -> None:
+def save_changes(organisation: Organisation, form: OrganisationForm) -> None:
     """Keep what was changed."""
     organisations_service.edit_organisation(
         organisation,

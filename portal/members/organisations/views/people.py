@@ -50,7 +50,9 @@ def invite(organisation: Organisation, form: InviteForm) -> ResponseReturnValue:
     """Invite somebody by mail, and go back to where colleagues were missed."""
     back = next_path() or url_for(".people", slug=organisation.slug)
     if form.accepted:
-        invitations.invite(organisation, form.invitee(), actor=current_actor(), now=request_time())
+        invitations.invite_person(
+            organisation, form.invitee(), actor=current_actor(), now=request_time()
+        )
         flash(_("The invitation is on its way to %(email)s.", email=form.email.data))
         return redirect(back)
     return form.page("members/invite.html", organisation=organisation, back=back)
@@ -60,7 +62,9 @@ def invite(organisation: Organisation, form: InviteForm) -> ResponseReturnValue:
 @allows(policy.manages_invitation, on=organisations.pending_invitation, form=KeyedButton)
 def resend_invitation(invitation: Invitation, form: KeyedButton) -> ResponseReturnValue:
     """Send an invitation once more."""
-    invitations.resend(invitation, key=form.key.data, actor=current_actor(), now=request_time())
+    invitations.resend_invitation(
+        invitation, key=form.key.data, actor=current_actor(), now=request_time()
+    )
     flash(_("The invitation is on its way again. The first e-mail no longer works."))
     return redirect(url_for(".people", slug=invitation.organisation.slug))
 
@@ -69,7 +73,7 @@ def resend_invitation(invitation: Invitation, form: KeyedButton) -> ResponseRetu
 @allows(policy.manages_invitation, on=organisations.pending_invitation, form=Form)
 def revoke_invitation(invitation: Invitation, form: Form) -> ResponseReturnValue:
     """Take an invitation back."""
-    invitations.revoke(invitation, actor=current_actor(), now=request_time())
+    invitations.revoke_invitation(invitation, actor=current_actor(), now=request_time())
     flash(_("The invitation is withdrawn."))
     return redirect(url_for(".people", slug=invitation.organisation.slug))
 

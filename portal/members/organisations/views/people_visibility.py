@@ -22,7 +22,7 @@ def choose_visibility(form: ShownForm) -> ResponseReturnValue:
     """Choose who sees which detail."""
     if not form.accepted:
         return form.page("members/visibility/shown.html", viewers=AS)
-    people_visibility_service.choose(
+    people_visibility_service.choose_visibility(
         form.chosen_reaches(), actor=current_actor(), now=request_time()
     )
     flash(_("Your choice counts from now on, on every page."))

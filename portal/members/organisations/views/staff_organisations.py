@@ -11,8 +11,10 @@ from portal.members.accounts.service import staff_roles
 from portal.members.blueprint import bp
 from portal.members.organisations import policy as organisations_policy
 from portal.members.organisations.forms.organisations import RegisterForForm
-from portal.members.organisations.queries import organisations as organisations_queries
-from portal.members.organisations.queries import staff_organisations as staff_organisations_queries
+from portal.members.organisations.queries import (
+    organisations as organisations_queries,
+    staff_organisations as staff_organisations_queries,
+)
 from portal.members.organisations.service import organisations as organisations_service
 from portal.members.organisations.service.affiliations import administrators_of
 from portal.models import Organisation, Person
@@ -110,14 +112,14 @@ def register_organisation(form: RegisterForForm) -> Organisation:
         form.facts(),
         tags=form.chosen_tags(),
         logo=form.logo.upload,
-        person=holder(form),
+        person=find_or_add_holder(form),
         key=form.key.data,
         actor=current_actor(),
         now=request_time(),
     )
 
 
-def holder(form: RegisterForForm) -> Person:
+def find_or_add_holder(form: RegisterForForm) -> Person:
     """Find the person, or add them."""
     name, email = form.person_name.data or "", form.person_email.data
     speaks = language.current()
@@ -133,7 +135,9 @@ def holder(form: RegisterForForm) -> Person:
 def confirm(organisation: Organisation, form: Form) -> ResponseReturnValue:
     """Confirm an organisation as checked by staff."""
     seen, actor = request.form.get("seen"), current_actor()
-    organisations_service.confirm(organisation, seen=seen, actor=actor, now=request_time())
+    organisations_service.confirm_organisation(
+        organisation, seen=seen, actor=actor, now=request_time()
+    )
     text = _("The organisation is confirmed, and its administrators get an e-mail.")
     flash_read_by(administrators_of(organisation.id), text)
     return redirect(url_for(".organisation", slug=organisation.slug))

@@ -49,7 +49,7 @@ def apply_choice(row: Succession, form: SuccessorForm) -> None:
 @allows(policy.names_successor, on=successions.succession, form=Form)
 def drop_succession(row: Succession, form: Form) -> ResponseReturnValue:
     """Say that nobody is needed."""
-    handovers.drop(row, actor=current_actor(), now=request_time())
+    handovers.drop_succession(row, actor=current_actor(), now=request_time())
     flash(_("Noted: nobody is needed in this role."))
     return redirect(url_for(".people", slug=row.organisation.slug))
 

@@ -79,7 +79,7 @@ def due_selector(
     return lambda *, now: select(key).where(*so, when(now)).order_by(key)
 
 
-def remove(key: InstrumentedAttribute[object]) -> ClearingFunction:
+def row_deleter(key: InstrumentedAttribute[object]) -> ClearingFunction:
     """Return what deletes rows by their keys."""
 
     def clear(keys: Sequence[object], *, now: datetime) -> None:
@@ -89,7 +89,7 @@ def remove(key: InstrumentedAttribute[object]) -> ClearingFunction:
     return clear
 
 
-def empty(key: InstrumentedAttribute[object], **values: object) -> ClearingFunction:
+def column_clearer(key: InstrumentedAttribute[object], **values: object) -> ClearingFunction:
     """Return what empties columns of rows by their keys."""
 
     def clear(keys: Sequence[object], *, now: datetime) -> None:
@@ -118,12 +118,12 @@ def expiring_rows(
         after=after,
         because=because,
         due=due_selector(column, when=older_than(*moments, than=than)),
-        clear=remove(column),
+        clear=row_deleter(column),
         nightly=True,
     )
 
 
-def count(rule: Rule, *, now: datetime) -> int:
+def count_due(rule: Rule, *, now: datetime) -> int:
     """Count what is due by a rule, at most so much."""
     some = rule.due(now=now).order_by(None).limit(MOST).subquery()
     return db.session.scalar(select(func.count()).select_from(some)) or 0
@@ -142,7 +142,7 @@ def clear_batch(rule: Rule, *, now: datetime) -> int:
     return len(keys)
 
 
-def write(statement: Executable) -> None:
+def execute_bulk(statement: Executable) -> None:
     """Run a bulk statement without synchronising the session."""
     db.session.execute(statement, execution_options={"synchronize_session": False})
 
@@ -153,5 +153,5 @@ def empty_audit_notes(about: ColumnElement[bool], *, now: datetime) -> None:
     known = select(AuditRedaction.seq).where(AuditRedaction.seq == AuditEvent.seq)
     lines = select(AuditEvent.seq, AuditEvent.actor_id, literal(now, Moment()))
     new = lines.where(*noted, ~known.exists())
-    write(insert(AuditRedaction).from_select(["seq", "person_id", "at"], new))
-    write(update(AuditEvent).where(*noted).values(note=""))
+    execute_bulk(insert(AuditRedaction).from_select(["seq", "person_id", "at"], new))
+    execute_bulk(update(AuditEvent).where(*noted).values(note=""))

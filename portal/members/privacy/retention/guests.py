@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import Select, delete, or_, select, update
 
 from portal.extensions import db
-from portal.members.privacy.retention.batches import empty_audit_notes, write
+from portal.members.privacy.retention.batches import empty_audit_notes, execute_bulk
 from portal.models import (
     GUESTS_KEPT,
     AuditEvent,
@@ -46,12 +46,12 @@ def forget_guests(keys: Sequence[UUID], *, now: datetime) -> None:
         "reason_nb",
     )  # fmt: skip
     cleared = dict.fromkeys(emptied, "")
-    write(unnamed.values(email=erased_address_of(Delegate.id), **cleared))
+    execute_bulk(unnamed.values(email=erased_address_of(Delegate.id), **cleared))
     is_place = AuditEvent.subject_type == Delegate.__tablename__
     empty_audit_notes(is_place & AuditEvent.subject_id.in_(keys), now=now)
-    write(delete(NameWord).where(NameWord.subject_id.in_(keys)))
+    execute_bulk(delete(NameWord).where(NameWord.subject_id.in_(keys)))
     theirs = select(Delegate.registration_id).where(Delegate.id.in_(keys))
-    write(update(Registration).where(Registration.id.in_(theirs)).values(note=""))
+    execute_bulk(update(Registration).where(Registration.id.in_(theirs)).values(note=""))
 
 
 def forget_unconfirmed(keys: Sequence[UUID], *, now: datetime) -> None:
@@ -59,7 +59,7 @@ def forget_unconfirmed(keys: Sequence[UUID], *, now: datetime) -> None:
     in_batch = UnconfirmedRegistration.id.in_(keys)
     addresses = db.session.scalars(select(UnconfirmedRegistration.email).where(in_batch)).all()
     forget_letters(addresses)
-    write(delete(UnconfirmedRegistration).where(in_batch))
+    execute_bulk(delete(UnconfirmedRegistration).where(in_batch))
 
 
 def forget_letters(addresses: Sequence[str]) -> None:
@@ -69,4 +69,4 @@ def forget_letters(addresses: Sequence[str]) -> None:
         OutgoingMail.person_id.is_(None),
         or_(OutgoingMail.sent_at.is_not(None), OutgoingMail.refused_at.is_not(None)),
     )
-    write(gone)
+    execute_bulk(gone)

@@ -19,7 +19,7 @@ from sqlalchemy.orm import joinedload
 
 from portal.core.dates import months_after
 from portal.extensions import db
-from portal.members.privacy.retention.batches import empty_audit_notes, write
+from portal.members.privacy.retention.batches import empty_audit_notes, execute_bulk
 from portal.models import (
     Answer,
     Application,
@@ -95,13 +95,15 @@ def clear_applications(keys: Sequence[UUID], *, now: datetime) -> None:
     for file in db.session.scalars(select(StoredFile).where(*theirs)):
         files.discard(file)
     for table in (Answer, ApplicationMessage):
-        write(delete(table).where(table.application_id.in_(keys)))
+        execute_bulk(delete(table).where(table.application_id.in_(keys)))
     empty_texts(keys)
     extended = db.session.scalars(select_extensions(keys)).all()
     about = AuditEvent.subject_type == Application.__tablename__, AuditEvent.subject_id.in_(keys)
     empty_audit_notes(or_(and_(*about), is_about_extension(extended)), now=now)
     reasons = dict.fromkeys(("reason", *REASON), "")
-    write(update(DeadlineExtension).where(DeadlineExtension.id.in_(extended)).values(reasons))
+    execute_bulk(
+        update(DeadlineExtension).where(DeadlineExtension.id.in_(extended)).values(reasons)
+    )
     mail.clear_letters_about([*keys, *extended], now=now)
 
 
@@ -129,10 +131,12 @@ def is_about_extension(extended: Sequence[UUID]) -> ColumnElement[bool]:
 def empty_texts(keys: Sequence[UUID]) -> None:
     """Empty what was sent, and what was written about it."""
     revisions = update(ApplicationRevision).where(ApplicationRevision.application_id.in_(keys))
-    write(revisions.values(answers={}, checksum=""))
+    execute_bulk(revisions.values(answers={}, checksum=""))
     for table, columns in TEXTS.items():
         about = update(table).where(table.application_id.in_(keys))
-        write(about.values(dict.fromkeys(columns, "")))
+        execute_bulk(about.values(dict.fromkeys(columns, "")))
     reviews = select(Review.id).where(Review.application_id.in_(keys))
-    write(update(ReviewScore).where(ReviewScore.review_id.in_(reviews)).values(comment=""))
-    write(update(SubmittedReview).where(SubmittedReview.review_id.in_(reviews)).values(scores={}))
+    execute_bulk(update(ReviewScore).where(ReviewScore.review_id.in_(reviews)).values(comment=""))
+    execute_bulk(
+        update(SubmittedReview).where(SubmittedReview.review_id.in_(reviews)).values(scores={})
+    )

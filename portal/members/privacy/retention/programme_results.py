@@ -9,7 +9,7 @@ from uuid import UUID
 from sqlalchemy import String, cast, delete, select
 
 from portal.extensions import db
-from portal.members.privacy.retention.batches import write
+from portal.members.privacy.retention.batches import execute_bulk
 from portal.models import (
     Cohort,
     FigureRequest,
@@ -29,9 +29,9 @@ def remove_figures(keys: Sequence[UUID], *, now: datetime) -> None:
     """Remove requests for figures with what was answered, and its copies in reports."""
     signals.send(signals.REPORT_LISTS_EXPIRED, now=now)
     clear_figure_lines(keys)
-    write(delete(FigureValue).where(FigureValue.request_id.in_(keys)))
-    write(delete(requested_figure).where(requested_figure.c.request_id.in_(keys)))
-    write(delete(FigureRequest).where(FigureRequest.id.in_(keys)))
+    execute_bulk(delete(FigureValue).where(FigureValue.request_id.in_(keys)))
+    execute_bulk(delete(requested_figure).where(requested_figure.c.request_id.in_(keys)))
+    execute_bulk(delete(FigureRequest).where(FigureRequest.id.in_(keys)))
 
 
 def clear_figure_lines(keys: Sequence[UUID]) -> None:

@@ -14,12 +14,12 @@ from portal.members.privacy import data_exports, inactive_accounts
 from portal.members.privacy.retention.batches import (
     NOT_NEEDED,
     Rule,
+    column_clearer,
     due_selector,
-    empty,
     empty_audit_notes,
     expiring_rows,
     older_than,
-    remove,
+    row_deleter,
 )
 from portal.members.privacy.retention.guests import (
     forget_guests,
@@ -75,8 +75,10 @@ from portal.platform.cluster import figure_years, note_years
 def empty_applications(keys: Sequence[UUID], *, now: datetime) -> None:
     """Empty what applications that came to nothing say, and what was said about them."""
     columns = ("billing_email", "invoice_reference", "reason", "reason_en", "reason_nb")
-    empty(MembershipApplication.id, answers={}, **dict.fromkeys(columns, ""))(keys, now=now)
-    empty(JoiningMessage.application_id, text="")(keys, now=now)
+    column_clearer(MembershipApplication.id, answers={}, **dict.fromkeys(columns, ""))(
+        keys, now=now
+    )
+    column_clearer(JoiningMessage.application_id, text="")(keys, now=now)
     is_application = AuditEvent.subject_type == MembershipApplication.__tablename__
     empty_audit_notes(is_application & AuditEvent.subject_id.in_(keys), now=now)
 
@@ -84,12 +86,12 @@ def empty_applications(keys: Sequence[UUID], *, now: datetime) -> None:
 def forget_copies(keys: Sequence[UUID], *, now: datetime) -> None:
     """Delete copies whose days are over, bytes and all."""
     for row in db.session.scalars(select(PersonalExport).where(PersonalExport.id.in_(keys))):
-        data_exports.forget(row, now=now)
+        data_exports.delete_file(row, now=now)
 
 
 def forget_lists(keys: Sequence[UUID], *, now: datetime) -> None:
     """Remove what old lists hold of people."""
-    service.forget(now=now)
+    service.clear_old_imports(now=now)
 
 
 YEAR, QUARTER, MONTH, DAY = (timedelta(days=number) for number in (365, 90, 30, 1))
@@ -148,7 +150,7 @@ RULES = (
             ContactNote.id,
             when=lambda now: ContactNote.held_on < (now - whole_years(note_years())).date(),
         ),
-        clear=remove(ContactNote.id),
+        clear=row_deleter(ContactNote.id),
     ),
     Rule(
         key="mentor_notes",
@@ -164,7 +166,7 @@ RULES = (
             ),
             when=lambda now: MentorSession.starts_at < now - whole_years(note_years()),
         ),
-        clear=empty(MentorSession.id, notes="", agreed="", staff_notes=""),
+        clear=column_clearer(MentorSession.id, notes="", agreed="", staff_notes=""),
     ),
     Rule(
         key="aid",
@@ -211,7 +213,7 @@ RULES = (
             MembershipEnquiry.state.in_((EnquiryState.ANSWERED, EnquiryState.CLOSED)),
             when=older_than(MembershipEnquiry.handled_at, than=YEAR),
         ),
-        clear=remove(MembershipEnquiry.id),
+        clear=row_deleter(MembershipEnquiry.id),
     ),
     Rule(
         key="invitations",
@@ -223,7 +225,7 @@ RULES = (
             Invitation.state != InvitationState.ACCEPTED,
             when=older_than(Invitation.expires_at, than=YEAR),
         ),
-        clear=remove(Invitation.id),
+        clear=row_deleter(Invitation.id),
     ),
     expiring_rows(
         "sessions",
@@ -301,7 +303,7 @@ RULES = (
             or_(OutgoingMail.text != "", OutgoingMail.html != ""),
             when=older_than(OutgoingMail.sent_at, than=QUARTER),
         ),
-        clear=empty(OutgoingMail.id, text="", html="", calendar="", named=""),
+        clear=column_clearer(OutgoingMail.id, text="", html="", calendar="", named=""),
         nightly=True,
     ),
     Rule(
@@ -315,7 +317,7 @@ RULES = (
             ~exists().where(EmailAddress.address == OutgoingMail.recipient),
             when=older_than(OutgoingMail.sent_at, OutgoingMail.refused_at, than=QUARTER),
         ),
-        clear=remove(OutgoingMail.id),
+        clear=row_deleter(OutgoingMail.id),
         nightly=True,
     ),
     Rule(

@@ -55,7 +55,7 @@ def ask_privacy(form: AskForm) -> ResponseReturnValue:
 @allows(policy.withdraws_request, on=requests.own_request, form=Form)
 def withdraw_privacy(row: PrivacyRequest, form: Form) -> ResponseReturnValue:
     """Take back what one asked."""
-    service.withdraw(row, actor=current_actor(), now=request_time())
+    service.withdraw_request(row, actor=current_actor(), now=request_time())
     flash(_("Your request is withdrawn."))
     return redirect(url_for(".privacy"))
 
@@ -79,7 +79,7 @@ def text_changes(form: AcceptForm) -> ResponseReturnValue:
     actor = current_actor()
     onward = next_path() or url_for("site.desk")
     if form.accepted:
-        consents.accept(form.accepts.revision_ids, actor=actor, now=request_time())
+        consents.accept_texts(form.accepts.revision_ids, actor=actor, now=request_time())
         flash(_("Thank you. It is noted which version you accepted."))
         return redirect(onward)
     to_read = requests.texts_to_read(actor.id)

@@ -29,7 +29,13 @@ from portal.platform import audit, personal_data
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.forms.form import Form
 
-STEPS = ("check", "extend", "refuse", "strike", "finish")
+STEPS = {
+    "check": service.check_identity,
+    "extend": service.extend_deadline,
+    "refuse": service.refuse_request,
+    "strike": service.strike_request,
+    "finish": service.finish_request,
+}
 
 
 @bp.get("/admin/privacy")
@@ -49,7 +55,7 @@ def enter_privacy_request(form: EnterForm) -> ResponseReturnValue:
     """Write down what somebody asked by letter or by phone."""
     if not form.accepted:
         return form.page("members/privacy/enter.html")
-    row = service.enter(
+    row = service.enter_request(
         form.email.data,
         form.kind.data,
         form.wish.data or "",
@@ -100,8 +106,7 @@ def step_privacy_request(row: PrivacyRequest, form: StepForm) -> ResponseReturnV
     if not form.accepted:
         closed = service.why_closed(row, move, actor=current_actor(), now=request_time())
         return form.ask(move).page("members/privacy/step.html", row=row, move=move, closed=closed)
-    action = {name: getattr(service, name) for name in STEPS}[move]
-    action(row, form.words.data, actor=current_actor(), now=request_time())
+    STEPS[move](row, form.words.data or "", actor=current_actor(), now=request_time())
     flash(_("Saved."))
     return redirect(url_for(".privacy_request", id=row.id))
 
@@ -113,7 +118,7 @@ def erase_person(row: PrivacyRequest, form: EraseForm) -> ResponseReturnValue:
     now = request_time()
     if form.accepted:
         before = row.checked_by
-        if erasure.erase(row, form.answer.data or "", actor=current_actor(), now=now):
+        if erasure.erase_person(row, form.answer.data or "", actor=current_actor(), now=now):
             flash(_("The data is erased. One last letter says so."))
         else:
             flash(recheck_message(before), "warning")
@@ -175,7 +180,7 @@ def clearing(row: RetentionRun) -> ResponseReturnValue:
 @allows(policy.runs_retention, on=requests.run, form=Form, fresh=True)
 def run_clearing(row: RetentionRun, form: Form) -> ResponseReturnValue:
     """Start a retention run."""
-    retention_runs.start(row, actor=current_actor(), now=request_time())
+    retention_runs.start_run(row, actor=current_actor(), now=request_time())
     return redirect(url_for(".clearing", id=row.id))
 
 
@@ -194,6 +199,6 @@ def announce_text(text: PageRevision, form: AnnounceForm) -> ResponseReturnValue
         closed = consents.why_not_again(text)
         return form.page("members/privacy/announce.html", text=text, closed=closed)
     words = {name: form[name].data or "" for name in ("summary_en", "summary_nb")}
-    consents.announce(text, **words, actor=current_actor(), now=request_time())
+    consents.announce_text(text, **words, actor=current_actor(), now=request_time())
     flash(_("Everybody is asked at their next sign-in."))
     return redirect(url_for(".announceable_texts"))

@@ -5,7 +5,7 @@ from sqlalchemy import func, select
 
 from portal.core import clock
 from portal.core.errors import Mistake, Refused
-from portal.events.service import delegates, tickets
+from portal.events.service import delegates, ticket_changes, tickets
 from portal.events.service.tickets import TicketTerms
 from portal.models import AidEntry, AidHold, AidKind, ExchangeRate
 
@@ -50,9 +50,9 @@ def test_aid_comes_with_the_place_as_long_as_there_is_room(
     assert granted(session, company) == 4_000_00
     with expect_refusal("has room for"):
         actions.register(stand, "Per Moe", by=coordinator, organisation=company)
-    actions(delegates.withdraw, ola, by=coordinator)
+    actions(delegates.withdraw_delegate, ola, by=coordinator)
     assert granted(session, company) == 2_000_00
-    actions(delegates.cancel, liv, reason="The stand is smaller.", by=staff)
+    actions(delegates.cancel_delegate, liv, reason="The stand is smaller.", by=staff)
     assert granted(session, company) == 0
     assert session.scalars(REASONS).all() == ["The place was given back."] * 2
 
@@ -63,9 +63,9 @@ def test_another_ticket_is_other_aid(
     plain = make.ticket(event, 9, name_en="Visitor")
     [ola] = actions.register(plain, "Ola Vik", by=coordinator, organisation=company)
     assert granted(session, company) == 0
-    actions(delegates.change_ticket, ola, stand.id, by=coordinator)
+    actions(ticket_changes.change_ticket, ola, stand.id, by=coordinator)
     assert granted(session, company) == 2_000_00
-    actions(delegates.change_ticket, ola, plain.id, by=coordinator)
+    actions(ticket_changes.change_ticket, ola, plain.id, by=coordinator)
     assert granted(session, company) == 0
     assert session.scalars(REASONS).all() == ["The ticket was changed."]
 
@@ -107,9 +107,9 @@ def test_an_offered_place_holds_room_until_it_is_answered(
     stand = make.ticket(event, 1, name_en="Stand", aid_ore=20_000_00, aid_scheme=scheme)
     first = make.delegate(stand)
     [liv] = actions.register(stand, "Liv Dal", by=coordinator, organisation=company)
-    actions(delegates.cancel, first, reason="He is ill.", by=staff)
+    actions(delegates.cancel_delegate, first, reason="He is ill.", by=staff)
     assert session.scalar(select(AidHold.cents)) == 2_000_00
-    actions(delegates.accept, liv, by=coordinator)
+    actions(delegates.accept_offer, liv, by=coordinator)
     assert (session.scalar(select(AidHold.cents)), granted(session, company)) == (None, 2_000_00)
 
 
@@ -119,10 +119,10 @@ def test_a_place_is_offered_though_its_aid_does_not_fit_yet(
     stand = make.ticket(event, 1, name_en="Stand", aid_ore=60_000_00, aid_scheme=scheme)
     first = make.delegate(stand)
     [liv] = actions.register(stand, "Liv Dal", by=coordinator, organisation=company)
-    actions(delegates.cancel, first, reason="He is ill.", by=staff)
+    actions(delegates.cancel_delegate, first, reason="He is ill.", by=staff)
     assert session.scalar(select(AidHold.cents)) is None
     with expect_refusal("has room for"):
-        actions(delegates.accept, liv, by=coordinator)
+        actions(delegates.accept_offer, liv, by=coordinator)
 
 
 def edit(actions, ticket, by, **more):
@@ -138,12 +138,12 @@ def test_an_offered_place_is_granted_with_the_aid_that_was_held(
     stand = make.ticket(event, 1, aid_ore=20_000_00, aid_scheme=scheme)
     first = make.delegate(stand)
     [liv] = actions.register(stand, "Liv Dal", by=coordinator, organisation=company)
-    actions(delegates.cancel, first, reason="He is ill.", by=staff)
+    actions(delegates.cancel_delegate, first, reason="He is ill.", by=staff)
     for other in ({"aid_ore": 40_000_00}, {"aid_scheme_id": make.AidScheme(key="other").id}):
         with pytest.raises(Mistake, match="Companies wait"):
             edit(actions, stand, staff, **other)
     edit(actions, stand, staff, on_sale=False)
-    actions(delegates.accept, liv, by=coordinator)
+    actions(delegates.accept_offer, liv, by=coordinator)
     edit(actions, stand, staff, aid_ore=40_000_00)
     assert granted(session, company) == 2_000_00
 
@@ -158,5 +158,5 @@ def test_a_ticket_does_not_become_aid_to_who_declared_nothing(
     aid = {"aid_ore": 20_000_00, "aid_scheme_id": scheme.id}
     with pytest.raises(Mistake, match="Companies wait"):
         edit(actions, plain, staff, **aid)
-    actions(delegates.withdraw, waiter, by=staff)
+    actions(delegates.withdraw_delegate, waiter, by=staff)
     edit(actions, plain, staff, **aid)

@@ -38,7 +38,7 @@ def test_they_get_no_link_that_takes_a_place_without_signing_in(actions, make, e
     ticket = make.ticket(event, 1)
     first = make.delegate(ticket)
     waiting = make.delegate(ticket, "waitlisted", person=ola, email=ola.email)
-    actions(delegates.cancel, first, reason="No room.", by=staff)
+    actions(delegates.cancel_delegate, first, reason="No room.", by=staff)
     assert (actions.states(waiting), actions.letters_to(ola.email)) == (["offered"], [])
 
 

@@ -158,7 +158,7 @@ def test_somebody_confirmed_past_those_who_wait(doing, people, session, make):
 
 def test_an_offer_accepted_after_its_end(doing, people, session, coordinator):
     ola, liv, _per = people
-    doing(delegates.withdraw, ola, by=coordinator)
+    doing(delegates.withdraw_delegate, ola, by=coordinator)
     ended = clock.now() - timedelta(seconds=1)
     session.add(line(liv, "accept", "offered", "confirmed", offer_expires_at=ended))
     late = update(Delegate).where(Delegate.id == liv.id)
@@ -167,7 +167,7 @@ def test_an_offer_accepted_after_its_end(doing, people, session, coordinator):
 
 def test_an_offer_that_ended_before_its_time(doing, people, session, coordinator):
     ola, liv, _per = people
-    doing(delegates.withdraw, ola, by=coordinator)
+    doing(delegates.withdraw_delegate, ola, by=coordinator)
     session.execute(update(Event).values(promotion_paused=True))
     session.execute(update(Quota).values(held=0))
     session.add(line(liv, "expire", "offered", "expired", offer_expires_at=liv.offer_expires_at))
@@ -176,7 +176,7 @@ def test_an_offer_that_ended_before_its_time(doing, people, session, coordinator
 
 
 def test_an_offer_that_lasts_longer_than_the_event(doing, people, event, coordinator):
-    doing(delegates.withdraw, people[0], by=coordinator)
+    doing(delegates.withdraw_delegate, people[0], by=coordinator)
     beyond = event.ends_at + timedelta(seconds=1)
     assert broken(doing, update(Delegate).where(Delegate.id == people[1].id).values(
         offer_expires_at=beyond)) == [11]  # fmt: skip
@@ -192,8 +192,8 @@ def test_one_event_is_looked_at_alone(doing, people, make, app, session):
     session.execute(update(Quota).values(held=0))
     session.commit()
     with app.app_context(), transaction(writing=False):
-        assert checks.audit(other.id, now=clock.now()) == []
-        assert len(checks.audit(people[0].event_id, now=clock.now())) == 2
+        assert checks.check_places(other.id, now=clock.now()) == []
+        assert len(checks.check_places(people[0].event_id, now=clock.now())) == 2
 
 
 def test_the_command_fails_when_it_finds_anything(app, doing, people, session):

@@ -9,8 +9,7 @@ from sqlalchemy import func, select
 
 from portal.core import clock
 from portal.core.errors import Clash, Mistake, NotAllowed, Refused
-from portal.events.service import delegates, messages, tickets
-from portal.events.service import events as service
+from portal.events.service import delegates, events as service, messages, ticket_changes, tickets
 from portal.events.service.duplicates import duplicate_event
 from portal.events.service.events import EventTerms, Relocation
 from portal.events.service.tickets import QuotaTerms, TicketTerms
@@ -179,7 +178,7 @@ def test_a_cancelled_event_has_nobody_in_it_and_everybody_knows_why(
     people = actions.register(
         ticket, "Ola Vik", "Liv Dal", "Per Moe", by=coordinator, organisation=company
     )
-    actions(delegates.withdraw, people[1], by=coordinator)
+    actions(delegates.withdraw_delegate, people[1], by=coordinator)
     with pytest.raises(Mistake, match="Say why"):
         actions(service.cancel_event, event, reason=" ", by=staff)
     actions(service.cancel_event, event, reason="The hall is closed", by=staff)
@@ -214,7 +213,7 @@ def test_going_on_after_a_pause_offers_what_is_free(
     ola, liv = actions.register(ticket, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
     pausing = terms(event, promotion_paused=True)
     actions(service.edit_event, event, pausing, version=event.version, by=staff)
-    actions(delegates.withdraw, ola, by=coordinator)
+    actions(delegates.withdraw_delegate, ola, by=coordinator)
     assert actions.states(liv) == ["waitlisted"]
     going_on = replace(pausing, promotion_paused=False)
     actions(service.edit_event, event, going_on, version=event.version, by=staff)
@@ -339,7 +338,7 @@ def test_a_ticket_that_was_changed_for_another_was_given_out(
 ):
     other = make.ticket(event, 2)
     [ola] = actions.register(ticket, "Ola Vik", by=coordinator, organisation=company)
-    actions(delegates.change_ticket, ola, other.id, by=coordinator)
+    actions(ticket_changes.change_ticket, ola, other.id, by=coordinator)
     with pytest.raises(Refused, match="off sale"):
         actions(tickets.remove_ticket, ticket, by=staff)
     elsewhere = TicketTerms(name_en="Stand", name_nb="Stand", quota_ids=(other.quotas[0].id,))

@@ -18,7 +18,7 @@ def waiting(actions, make, event, company, coordinator):
     ola, liv, per = actions.register(
         ticket, "Ola Vik", "Liv Dal", "Per Moe", by=coordinator, organisation=company
     )
-    actions(delegates.withdraw, ola, by=coordinator)
+    actions(delegates.withdraw_delegate, ola, by=coordinator)
     return liv, per
 
 
@@ -33,11 +33,11 @@ def test_offers_end_after_a_breath_and_the_next_is_asked(app, session, actions, 
     liv, per = waiting
     ends = liv.offer_expires_at
     at(ends + timedelta(seconds=119))
-    sweep(app, jobs.expire, session)
+    sweep(app, jobs.expire_offers, session)
     assert actions.states(liv, per) == ["offered", "waitlisted"]
     at(ends + timedelta(seconds=120))
-    sweep(app, jobs.expire, session)
-    sweep(app, jobs.expire, session)
+    sweep(app, jobs.expire_offers, session)
+    sweep(app, jobs.expire_offers, session)
     assert actions.states(liv, per) == ["expired", "offered"]
 
 
@@ -46,11 +46,11 @@ def test_a_place_that_nobody_was_offered_is_found_by_the_sweep(
 ):
     liv, per = waiting
     event.promotion_paused = True
-    actions(delegates.decline, liv, by=coordinator)
-    sweep(app, jobs.promote, session)
+    actions(delegates.decline_offer, liv, by=coordinator)
+    sweep(app, jobs.offer_free_places, session)
     assert actions.states(per) == ["waitlisted"]
     event.promotion_paused = False
-    sweep(app, jobs.promote, session)
+    sweep(app, jobs.offer_free_places, session)
     assert actions.states(per) == ["offered"]
 
 
@@ -58,11 +58,11 @@ def test_of_an_offer_people_are_reminded_once(app, session, actions, waiting, at
     liv, _per = waiting
     ends = liv.offer_expires_at
     at(ends - timedelta(hours=25))
-    sweep(app, jobs.remind, session)
+    sweep(app, jobs.send_reminders, session)
     before = actions.letters_to("liv.dal@example.org")
     at(ends - timedelta(hours=23))
-    sweep(app, jobs.remind, session)
-    sweep(app, jobs.remind, session)
+    sweep(app, jobs.send_reminders, session)
+    sweep(app, jobs.send_reminders, session)
     after = actions.letters_to("liv.dal@example.org")
     assert len(after) == len(before) + 1
     assert after[-1].startswith("Answer by")
@@ -75,9 +75,9 @@ def test_nobody_is_reminded_on_the_heels_of_a_short_offer(
     event = make.Event(offer_hours=12)
     ticket = make.ticket(event, 1)
     ola, liv = actions.register(ticket, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
-    actions(delegates.withdraw, ola, by=coordinator)
+    actions(delegates.withdraw_delegate, ola, by=coordinator)
     at(clock.now() + timedelta(hours=2))
-    sweep(app, jobs.remind, session)
+    sweep(app, jobs.send_reminders, session)
     assert len(actions.letters_to("liv.dal@example.org")) == 2
 
 
@@ -91,12 +91,12 @@ def test_coordinators_and_staff_are_reminded_once_of_each_end_of_registration(
     actions.register(ticket, alone, by=alone, organisation=other)
     closes = event.registration_closes_at
     at(closes - timedelta(days=4))
-    sweep(app, jobs.remind, session)
+    sweep(app, jobs.send_reminders, session)
     about_it = select(func.count()).where(OutgoingMail.subject.startswith("Registration for"))
     assert session.scalar(about_it) == 0
     at(closes - timedelta(days=2))
-    sweep(app, jobs.remind, session)
-    sweep(app, jobs.remind, session)
+    sweep(app, jobs.send_reminders, session)
+    sweep(app, jobs.send_reminders, session)
     assert session.scalar(about_it) == 2
     assert actions.letters_to(coordinator.email)[-1].startswith("Registration for")
     text = select(OutgoingMail.text).where(OutgoingMail.recipient == event.contact.email)
@@ -104,11 +104,11 @@ def test_coordinators_and_staff_are_reminded_once_of_each_end_of_registration(
 
     event.registration_closes_at = closes + timedelta(days=14)
     at(closes + timedelta(days=2))
-    sweep(app, jobs.remind, session)
+    sweep(app, jobs.send_reminders, session)
     assert session.scalar(about_it) == 2
     at(closes + timedelta(days=12))
-    sweep(app, jobs.remind, session)
-    sweep(app, jobs.remind, session)
+    sweep(app, jobs.send_reminders, session)
+    sweep(app, jobs.send_reminders, session)
     assert session.scalar(about_it) == 4
 
 
@@ -117,7 +117,7 @@ def test_the_team_is_reminded_in_place_of_a_contact_who_has_left(
 ):
     event.contact, head = make.Person(), make.staff("administrator")
     at(event.registration_closes_at - timedelta(days=2))
-    sweep(app, jobs.remind, session)
+    sweep(app, jobs.send_reminders, session)
     assert [len(actions.letters_to(p.email)) for p in (event.contact, staff, head)] == [0, 1, 0]
 
 
@@ -127,7 +127,7 @@ def test_a_blocked_coordinator_hears_no_more_of_the_delegates(
     [ola] = actions.register(ticket, "Ola Vik", by=coordinator, organisation=company)
     before = actions.letters_to(coordinator.email)
     coordinator.state = PersonState.BLOCKED
-    actions(delegates.cancel, ola, reason="No room.", by=staff)
+    actions(delegates.cancel_delegate, ola, reason="No room.", by=staff)
     assert actions.letters_to(coordinator.email) == before
 
 
@@ -136,7 +136,7 @@ def test_letters_follow_a_delegate_who_has_dropped_the_address_of_their_place(
 ):
     ola = make.Person()
     place = make.delegate(ticket, person=ola, email="dropped@example.org")
-    actions(delegates.cancel, place, reason="No room.", by=staff)
+    actions(delegates.cancel_delegate, place, reason="No room.", by=staff)
     assert [len(actions.letters_to(each)) for each in (place.email, ola.email)] == [0, 1]
 
 
@@ -148,7 +148,7 @@ def test_who_has_a_place_is_told_once_when_and_where_it_is(
     event.starts_at, event.ends_at = (clock.now() + timedelta(days=n) for n in (30, 31))
     for days in (26, 28, 29):
         at(event.starts_at - timedelta(days=30 - days))
-        sweep(app, jobs.remind, session)
+        sweep(app, jobs.send_reminders, session)
         told = [
             each for each in actions.letters_to("ola.vik@example.org") if each.startswith("On ")
         ]
@@ -162,7 +162,7 @@ def test_who_registered_in_the_last_days_is_not_told_again(
     event.starts_at, event.ends_at = (clock.now() + timedelta(days=n) for n in (2, 3))
     actions.register(ticket, "Ola Vik", by=coordinator, organisation=company)
     at(clock.now() + timedelta(days=1))
-    sweep(app, jobs.remind, session)
+    sweep(app, jobs.send_reminders, session)
     assert len(actions.letters_to("ola.vik@example.org")) == 1
 
 
@@ -174,7 +174,7 @@ def test_who_waits_in_vain_is_told_before_the_event(
     event.starts_at, event.ends_at = (clock.now() + timedelta(days=n) for n in (30, 31))
     at(event.starts_at - timedelta(days=2))
     for _ in range(2):
-        sweep(app, jobs.remind, session)
+        sweep(app, jobs.send_reminders, session)
     title = event.title_en
     told = actions.letters_to("liv.dal@example.org")
     assert told.count(f"We have no place for you at “{title}”") == 1
@@ -188,7 +188,7 @@ def test_who_awaits_approval_is_not_told_that_the_event_is_full(
     actions.register(ticket, "Liv Dal", by=coordinator, organisation=company)
     event.starts_at, event.ends_at = (clock.now() + timedelta(days=n) for n in (30, 31))
     at(event.starts_at - timedelta(days=2))
-    sweep(app, jobs.remind, session)
+    sweep(app, jobs.send_reminders, session)
     undecided = f"for “{event.title_en}” is not decided yet"
     assert actions.letters_to("liv.dal@example.org")[-1] == f"Your registration {undecided}"
     assert f"The registration of Liv Dal {undecided}" in actions.letters_to(coordinator.email)
@@ -201,7 +201,7 @@ def test_of_an_event_that_moved_people_are_reminded_again(
     event.starts_at, event.ends_at = (clock.now() + timedelta(days=n) for n in (30, 31))
     for _ in range(2):
         at(event.starts_at - timedelta(days=2))
-        sweep(app, jobs.remind, session)
+        sweep(app, jobs.send_reminders, session)
         event.starts_at, event.ends_at = (clock.now() + timedelta(days=n) for n in (30, 31))
     told = [each for each in actions.letters_to("ola.vik@example.org") if each.startswith("On ")]
     assert len(told) == 2

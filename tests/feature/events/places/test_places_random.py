@@ -4,8 +4,7 @@ from datetime import timedelta
 from uuid import uuid4
 
 import pytest
-from hypothesis import HealthCheck, settings
-from hypothesis import strategies as st
+from hypothesis import HealthCheck, settings, strategies as st
 from hypothesis.stateful import (
     RuleBasedStateMachine,
     initialize,
@@ -18,14 +17,31 @@ from sqlalchemy import select
 
 from portal.core import clock
 from portal.core.errors import Refused
-from portal.events.service import delegates, tickets, waiting_list
-from portal.events.service import events as service
+from portal.events.service import (
+    delegates,
+    events as service,
+    ticket_changes,
+    tickets,
+    waiting_list,
+)
 from portal.events.service.delegates import Substitute
 from portal.models import ACTIVE_STATES, Delegate, EventState, Quota
 from tests.support.places import EventActions
 
 pytestmark = pytest.mark.both_databases
 
+ACTIONS = {
+    "accept": delegates.accept_offer,
+    "approve": delegates.approve_delegate,
+    "cancel": delegates.cancel_delegate,
+    "change_ticket": ticket_changes.change_ticket,
+    "decline": delegates.decline_offer,
+    "offer": waiting_list.offer_place,
+    "reinstate": delegates.reinstate_delegate,
+    "reject": delegates.reject_delegate,
+    "substitute": delegates.substitute_delegate,
+    "withdraw": delegates.withdraw_delegate,
+}
 #: After so many deeds an event may be cancelled: then nothing happens any more.
 LONG = 25
 STEPS = 35
@@ -151,8 +167,7 @@ class Walk(RuleBasedStateMachine):
             given = (Substitute(name="New", email=f"new{self.number}@example.org"),)
         boss = self.bosses[self.companies.index(delegate.organisation)]
         by = self.staff if by_staff else boss
-        action = waiting_list.offer_place if deed == "offer" else getattr(delegates, deed)
-        self.attempt(self.actions, action, delegate, *given, by=by, now=self.now, **more)
+        self.attempt(self.actions, ACTIONS[deed], delegate, *given, by=by, now=self.now, **more)
 
     @rule(which=PICK, size=st.one_of(st.none(), st.integers(min_value=0, max_value=6)))
     def resize(self, which, size):

@@ -7,7 +7,7 @@ from sqlalchemy import func, select
 
 from portal.core import clock
 from portal.core.errors import Mistake, NotAllowed, Refused
-from portal.events.service import capacity, delegates
+from portal.events.service import capacity, delegates, ticket_changes
 from portal.models import AuditEvent, Delegate, OutgoingMail, Quota, Registration
 from portal.platform.database import transaction
 
@@ -181,7 +181,7 @@ def test_a_ticket_for_members_needs_a_membership_that_day(
     assert refused.value.field == "people-1-ticket_id"
     [ola] = actions.register(ticket, "Ola Vik", by=coordinator, organisation=company)
     with pytest.raises(Mistake, match="only for members"):
-        actions(delegates.change_ticket, ola, theirs.id, by=coordinator)
+        actions(ticket_changes.change_ticket, ola, theirs.id, by=coordinator)
     actions.register(theirs, "Per Moe", by=staff, organisation=company)
     make.MembershipPeriod(membership=make.Membership(organisation=company))
     actions.register(theirs, "Liv Dal", by=coordinator, organisation=company)
@@ -222,7 +222,7 @@ def test_with_approval_nobody_holds_a_place_before_it(
     assert actions.states(*people) == ["requested", "requested"]
     assert session.scalar(select(Quota.held)) == 0
     for person in people:
-        actions(delegates.approve, person, by=staff)
+        actions(delegates.approve_delegate, person, by=staff)
     assert actions.states(*people) == ["confirmed", "waitlisted"]
     assert session.scalar(select(func.count(Delegate.id))) == 2
 
@@ -231,10 +231,10 @@ def test_an_approval_is_the_staffs_and_so_is_a_refusal(actions, make, company, c
     ticket = make.ticket(make.Event(needs_approval=True), 1)
     [ola] = actions.register(ticket, "Ola Vik", by=coordinator, organisation=company)
     with pytest.raises(NotAllowed):
-        actions(delegates.approve, ola, by=coordinator)
+        actions(delegates.approve_delegate, ola, by=coordinator)
     with pytest.raises(Mistake, match="why"):
-        actions(delegates.reject, ola, reason=" ", by=staff)
-    actions(delegates.reject, ola, reason="Too few seats", by=staff)
+        actions(delegates.reject_delegate, ola, reason=" ", by=staff)
+    actions(delegates.reject_delegate, ola, reason="Too few seats", by=staff)
     assert actions.states(ola) == ["rejected"]
     assert ola.closed_reason == "Too few seats"
     assert actions.letters_to("ola.vik@example.org")[-1].startswith("We cannot give you a place")
@@ -249,7 +249,7 @@ def test_an_organisation_that_nobody_confirmed_takes_no_place_by_itself(
     [ola, liv] = actions.register(ticket, "Ola Vik", "Liv Dal", by=boss, organisation=unknown)
     assert actions.states(ola, liv) == ["requested", "requested"]
     assert session.scalar(select(Quota.held)) == 0
-    actions(delegates.approve, ola, by=staff)
+    actions(delegates.approve_delegate, ola, by=staff)
     assert actions.states(ola, liv) == ["confirmed", "requested"]
     [per] = actions.register(ticket, "Per Moe", by=staff, organisation=unknown)
     assert actions.states(per) == ["confirmed"]

@@ -3,7 +3,7 @@
 import pytest
 
 from portal.core import clock
-from portal.events.service.registrations import Attendee, Booking, register
+from portal.events.service.registrations import Attendee, Booking, register_delegates
 from portal.extensions import db
 from portal.models import Event, Person
 from portal.platform.auth.who import actor_of
@@ -27,7 +27,7 @@ def statements(app, session, ticket, company, coordinator):
         actor = actor_of(db.session.get_one(Person, coordinator.id), now=now)
         event = db.session.get_one(Event, event_id)
         with recorded_statements() as sent:
-            register(event, wanted, actor=actor, now=now)
+            register_delegates(event, wanted, actor=actor, now=now)
     session.commit()
     return sent
 

@@ -37,7 +37,7 @@ def test_a_place_that_becomes_free_is_offered_to_the_next_and_held(
     actions, full, coordinator, session
 ):
     ola, liv, per = full
-    actions(delegates.withdraw, ola, by=coordinator)
+    actions(delegates.withdraw_delegate, ola, by=coordinator)
     assert actions.states(*full) == ["withdrawn", "offered", "waitlisted"]
     assert session.scalar(select(Quota.held)) == 1
     assert liv.offer_expires_at > clock.now() + timedelta(hours=47)
@@ -48,9 +48,9 @@ def test_whoever_accepts_is_confirmed_and_whoever_declines_is_followed(
     actions, full, coordinator, staff
 ):
     ola, liv, per = full
-    actions(delegates.cancel, ola, reason="No visa", by=staff)
-    actions(delegates.decline, liv, by=coordinator)
-    actions(delegates.accept, per, by=coordinator)
+    actions(delegates.cancel_delegate, ola, reason="No visa", by=staff)
+    actions(delegates.decline_offer, liv, by=coordinator)
+    actions(delegates.accept_offer, per, by=coordinator)
     assert actions.states(*full) == ["cancelled", "withdrawn", "confirmed"]
     assert actions.history(per) == [
         ("register", "waitlisted"), ("promote", "offered"), ("accept", "confirmed"),
@@ -59,12 +59,12 @@ def test_whoever_accepts_is_confirmed_and_whoever_declines_is_followed(
 
 def test_an_offer_ends_exclusively_and_the_place_goes_on(actions, full, coordinator):
     ola, liv, per = full
-    actions(delegates.withdraw, ola, by=coordinator)
+    actions(delegates.withdraw_delegate, ola, by=coordinator)
     ends = liv.offer_expires_at
     with pytest.raises(Refused, match="still open"):
         actions.run_as_system(waiting_list.expire_offer, liv, now=ends - timedelta(microseconds=1))
     with pytest.raises(Refused, match="has ended"):
-        actions(delegates.accept, liv, by=coordinator, now=ends)
+        actions(delegates.accept_offer, liv, by=coordinator, now=ends)
     actions.run_as_system(waiting_list.expire_offer, liv, now=ends)
     assert actions.states(*full) == ["withdrawn", "expired", "offered"]
     assert actions.letters_to("liv.dal@example.org")[-1].startswith("The offer of a place")
@@ -72,9 +72,9 @@ def test_an_offer_ends_exclusively_and_the_place_goes_on(actions, full, coordina
 
 def test_the_last_moment_of_an_offer_is_good(actions, full, coordinator):
     ola, liv, per = full
-    actions(delegates.withdraw, ola, by=coordinator)
+    actions(delegates.withdraw_delegate, ola, by=coordinator)
     last = liv.offer_expires_at - timedelta(microseconds=1)
-    actions(delegates.accept, liv, by=coordinator, now=last)
+    actions(delegates.accept_offer, liv, by=coordinator, now=last)
     assert actions.states(liv) == ["confirmed"]
 
 
@@ -82,7 +82,7 @@ def test_an_offer_that_ran_out_holds_nobody_up_also_without_a_sweep(
     actions, full, make, coordinator, company
 ):
     ola, liv, per = full
-    actions(delegates.withdraw, ola, by=coordinator)
+    actions(delegates.withdraw_delegate, ola, by=coordinator)
     after = liv.offer_expires_at + timedelta(hours=1)
     [ida] = actions.register(full[0].ticket, "Ida Lie", by=coordinator, organisation=company,
                            now=after)  # fmt: skip
@@ -93,7 +93,7 @@ def test_while_anybody_waits_newcomers_queue_up_behind(
     actions, full, event, session, coordinator, company
 ):
     event.promotion_paused = True
-    actions(delegates.withdraw, full[0], by=coordinator)
+    actions(delegates.withdraw_delegate, full[0], by=coordinator)
     assert session.scalar(select(Quota.held)) == 0
     [ida] = actions.register(full[0].ticket, "Ida Lie", by=coordinator, organisation=company)
     assert actions.states(*full, ida) == ["withdrawn", "waitlisted", "waitlisted", "waitlisted"]
@@ -116,7 +116,7 @@ def test_nobody_passes_an_earlier_waiter_with_whom_they_share_a_quota(
     ]  # fmt: skip
     assert standing(app, liv) == (1, [stand.name_en])
     assert standing(app, per) == (2, [])
-    actions(delegates.withdraw, liv, by=coordinator)
+    actions(delegates.withdraw_delegate, liv, by=coordinator)
     assert actions.states(liv, per) == ["withdrawn", "offered"]
 
 
@@ -130,7 +130,7 @@ def test_those_who_share_nothing_are_served_past_one_another(
     per, ida = actions.register(
         [first, second], "Per Moe", "Ida Lie", by=coordinator, organisation=company
     )
-    actions(delegates.withdraw, liv, by=coordinator)
+    actions(delegates.withdraw_delegate, liv, by=coordinator)
     assert actions.states(per, ida) == ["waitlisted", "offered"]
 
 
@@ -153,7 +153,7 @@ def test_while_offers_are_paused_staff_offer_by_hand_and_never_out_of_turn(
 ):
     ola, liv, per = full
     event.promotion_paused = True
-    actions(delegates.withdraw, ola, by=coordinator)
+    actions(delegates.withdraw_delegate, ola, by=coordinator)
     with pytest.raises(Refused, match="waits longer"):
         actions(waiting_list.offer_place, per, by=staff)
     with pytest.raises(NotAllowed):
@@ -170,7 +170,7 @@ def test_after_registration_has_closed_nothing_is_offered_by_itself(
 ):
     ola, liv, per = full
     after = event.registration_closes_at
-    actions(delegates.withdraw, ola, by=coordinator, now=after)
+    actions(delegates.withdraw_delegate, ola, by=coordinator, now=after)
     assert actions.states(liv) == ["waitlisted"]
     actions(waiting_list.offer_place, liv, by=staff, now=after)
     assert actions.states(liv) == ["offered"]
@@ -178,7 +178,7 @@ def test_after_registration_has_closed_nothing_is_offered_by_itself(
 
 def test_an_offer_ends_with_the_event_at_the_latest(actions, full, event, coordinator, session):
     event.offer_hours = 24 * 365
-    actions(delegates.withdraw, full[0], by=coordinator)
+    actions(delegates.withdraw_delegate, full[0], by=coordinator)
     session.refresh(event)
     assert full[1].offer_expires_at == event.ends_at
 
@@ -187,7 +187,7 @@ def test_an_event_that_is_moved_shortens_the_offers_that_would_outlast_it(
     actions, full, event, coordinator, staff, session
 ):
     event.offer_hours = 24 * 365
-    actions(delegates.withdraw, full[0], by=coordinator)
+    actions(delegates.withdraw_delegate, full[0], by=coordinator)
     sooner = event.ends_at - timedelta(days=2)
     names = ("starts_at", "zone", "place", "country")
     to = Relocation(ends_at=sooner, **{name: getattr(event, name) for name in names})
@@ -197,7 +197,7 @@ def test_an_event_that_is_moved_shortens_the_offers_that_would_outlast_it(
     assert actions.history(full[1])[-1] == ("shorten", "offered")
     assert actions.letters_to(full[1].email)[-1].startswith("Answer by ")
     with pytest.raises(Refused, match="This event is over"):
-        actions(delegates.accept, full[1], by=coordinator, now=sooner)
+        actions(delegates.accept_offer, full[1], by=coordinator, now=sooner)
 
 
 def test_who_waits_sees_their_position_and_which_quota_is_full(actions, full, app, coordinator):
@@ -205,7 +205,7 @@ def test_who_waits_sees_their_position_and_which_quota_is_full(actions, full, ap
     names = [quota.name_en for quota in liv.ticket.quotas]
     assert standing(app, liv) == (1, names)
     assert standing(app, per) == (2, names)
-    actions(delegates.withdraw, liv, by=coordinator)
+    actions(delegates.withdraw_delegate, liv, by=coordinator)
     assert standing(app, per) == (1, names)
 
 
@@ -213,7 +213,7 @@ def test_who_withdraws_and_registers_again_is_a_new_row_at_the_end(
     actions, full, coordinator, company
 ):
     ola, liv, per = full
-    actions(delegates.withdraw, liv, by=coordinator)
+    actions(delegates.withdraw_delegate, liv, by=coordinator)
     [again] = actions.register(ola.ticket, "Liv Dal", by=coordinator, organisation=company)
     assert again.id != liv.id
     assert again.waiting_number == 3
@@ -253,7 +253,7 @@ def test_who_is_kept_back_keeps_those_back_who_wait_for_their_other_places(
 def test_who_is_offered_a_place_reads_its_last_day_when_the_event_moves(
     app, actions, full, event, coordinator, staff, session
 ):
-    actions(delegates.withdraw, full[0], by=coordinator)
+    actions(delegates.withdraw_delegate, full[0], by=coordinator)
     month = timedelta(days=30)
     to = Relocation(
         starts_at=event.starts_at + month, ends_at=event.ends_at + month, zone=event.zone,
@@ -281,9 +281,9 @@ def test_who_is_approved_queues_up_behind_those_who_wait_for_a_free_place(
     actions, full, event, company, coordinator, staff
 ):
     event.promotion_paused = event.needs_approval = True
-    actions(delegates.withdraw, full[0], by=coordinator)
+    actions(delegates.withdraw_delegate, full[0], by=coordinator)
     [ida] = actions.register(full[0].ticket, "Ida Lie", by=coordinator, organisation=company)
-    actions(delegates.approve, ida, by=staff)
+    actions(delegates.approve_delegate, ida, by=staff)
     assert (actions.states(ida), ida.waiting_number) == (["waitlisted"], 3)
 
 
@@ -291,7 +291,7 @@ def test_an_event_that_is_moved_leaves_the_offers_of_another_as_long_as_they_wer
     actions, full, make, event, coordinator, staff, session
 ):
     event.offer_hours = 24 * 365
-    actions(delegates.withdraw, full[0], by=coordinator)
+    actions(delegates.withdraw_delegate, full[0], by=coordinator)
     other = make.Event()
     same = {name: getattr(other, name) for name in ("starts_at", "zone", "place", "country")}
     to = Relocation(ends_at=event.ends_at - timedelta(days=2), **same)
@@ -308,7 +308,7 @@ def test_an_event_that_is_cancelled_leaves_the_people_of_another(actions, full, 
 def test_registering_for_one_event_ends_no_offer_at_another(
     actions, full, make, company, coordinator
 ):
-    actions(delegates.withdraw, full[0], by=coordinator)
+    actions(delegates.withdraw_delegate, full[0], by=coordinator)
     after = full[1].offer_expires_at + timedelta(hours=1)
     elsewhere = make.ticket(make.Event(), 1)
     actions.register(elsewhere, "Ida Lie", by=coordinator, organisation=company, now=after)

@@ -79,7 +79,7 @@ def test_an_organisation_that_nobody_confirmed_advertises_to_nobody(
 
 def count_tries(number, limit, *names):
     """Count so many tries within an hour, as if somebody had made them."""
-    throttle.Table().incr(throttle.item(limit).key_for(*names), 3600, amount=number)
+    throttle.Table().incr(throttle.parse_limit(limit).key_for(*names), 3600, amount=number)
 
 
 def test_letters_to_one_address_and_forms_of_one_person_are_counted(app, browser, ticket, boss):
@@ -185,8 +185,8 @@ def test_two_forms_at_once_do_not_register_one_address_twice(app, make, session,
             )
             event = db.session.get(type(ticket.event), ids[2])
             if number == 0:
-                registrations.register(event, wanted, actor=actor, now=NOW)
+                registrations.register_delegates(event, wanted, actor=actor, now=NOW)
                 continue
             with pytest.raises(Mistake):
-                registrations.register(event, wanted, actor=actor, now=NOW)
+                registrations.register_delegates(event, wanted, actor=actor, now=NOW)
     assert emails(session) == ["anna@x.no"]

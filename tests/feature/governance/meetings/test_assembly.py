@@ -4,8 +4,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.governance import letters
-from portal.governance.meetings import documents
-from portal.governance.meetings import jobs as meeting_jobs
+from portal.governance.meetings import documents, jobs as meeting_jobs
 from portal.governance.meetings.queries import minutes as minutes_queries
 from portal.governance.meetings.queries.calendars import meetings_in_calendar
 from portal.models import (

@@ -125,7 +125,7 @@ def test_two_workers_at_once_call_a_newcomer_once(app, session, make, meeting, m
     def write():
         write_to_members(id, news="called", version=0)
 
-    with app.app_context(), meanwhile(app, write, after=(assembly_calls, "invite")):
+    with app.app_context(), meanwhile(app, write, after=(assembly_calls, "invite_representatives")):
         update_assembly_calls()
     assert len(mails()) == 1
 

@@ -8,7 +8,7 @@ from portal.extensions import db
 from portal.governance import letters
 from portal.governance.votes import jobs, mails
 from portal.governance.votes.queries import letters as letter_queries
-from portal.governance.votes.service.ballots import lock, note_times
+from portal.governance.votes.service.ballots import lock_ballot, note_times
 from portal.governance.votes.service.letters import write_to_some
 from portal.models import (
     Ballot,
@@ -19,8 +19,7 @@ from portal.models import (
     Membership,
     OutgoingMail,
 )
-from portal.platform import jobs as platform_jobs
-from portal.platform import mail
+from portal.platform import jobs as platform_jobs, mail
 from portal.platform.database import transaction
 from tests.factories.base import days
 from tests.support.statements import recorded_statements
@@ -235,7 +234,7 @@ def test_the_electorate_is_written_down_in_one_statement(app, session, make):
     session.commit()
     with app.app_context(), recorded_statements() as statements, transaction():
         row = db.session.get_one(Ballot, ballot.id)
-        lock(row)
+        lock_ballot(row)
         note_times(row, now=clock.now())
     written = [each for each in statements if "INSERT INTO ballot_entitlement" in each]
     assert len(written) == 1

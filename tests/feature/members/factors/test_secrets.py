@@ -77,7 +77,7 @@ def test_a_page_that_fails_tells_no_code(browser, with_app, log, monkeypatch, at
     def break_down(*_given, **_more):
         raise RuntimeError("something broke")
 
-    monkeypatch.setattr("portal.members.accounts.service.factor_proofs.finish", break_down)
+    monkeypatch.setattr("portal.members.accounts.service.factor_proofs.finish_sign_in", break_down)
     code = code_at(one.secret, NOON.replace(minute=1))
     page = browser.fill("members.second_step", {"code": code}, expect=500)
     assert "something broke" in log.getvalue()

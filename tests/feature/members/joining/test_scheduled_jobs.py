@@ -62,7 +62,9 @@ def test_a_question_that_was_asked_anew_after_the_list_was_read_keeps_its_remind
     app, session, open_question, letters, monkeypatch
 ):
     id = open_question.id
-    monkeypatch.setattr(jobs, "ROUNDS", [(lambda now: [id], application_reminders.remind)])
+    monkeypatch.setattr(
+        jobs, "ROUNDS", [(lambda now: [id], application_reminders.remind_applicants)]
+    )
     assert (sweep(app, session).reminded_at, letters("kari@nordlys.example")) == (None, [])
 
 

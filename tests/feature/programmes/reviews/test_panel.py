@@ -3,8 +3,7 @@
 import pytest
 
 from portal.models import ApplicationState
-from portal.programmes.queries import panel
-from portal.programmes.queries import reviews as review_queries
+from portal.programmes.queries import panel, reviews as review_queries
 from tests.support.spreadsheets import read_csv, read_xlsx
 
 

@@ -2,8 +2,7 @@
 
 from types import SimpleNamespace as Seat
 
-from hypothesis import given, settings
-from hypothesis import strategies as st
+from hypothesis import given, settings, strategies as st
 
 from portal.governance.meetings.rules import count_answers, count_quorum, votes_needed
 from portal.models import Presence, WrittenChoice

@@ -3,10 +3,9 @@
 from collections import Counter
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
+from hypothesis import given, settings, strategies as st
 
-from portal.governance.votes.rules.results import Turnout, elect, is_adopted, outcome
+from portal.governance.votes.rules.results import Turnout, elect_candidates, is_adopted, outcome
 from portal.models import BallotAnswer, BallotMajority, ResolutionOutcome
 
 FOR, AGAINST, ABSTAIN = BallotAnswer.FOR, BallotAnswer.AGAINST, BallotAnswer.ABSTAIN
@@ -46,7 +45,7 @@ def test_what_a_quorum_takes(total, used, percent, quorate):
 @given(votes=st.dictionaries(st.integers(0, 30), st.integers(0, 4), max_size=8),
        seats=st.integers(1, 5))  # fmt: skip
 def test_seats_go_to_those_with_the_most_votes(votes, seats):
-    result = elect(votes, seats)
+    result = elect_candidates(votes, seats)
     chosen, tied = set(result.elected), set(result.tied)
     others = {each for each in votes if votes[each]} - chosen - tied
     assert len(chosen) + result.left == min(seats, len(chosen | tied | others))
