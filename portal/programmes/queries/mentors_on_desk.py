@@ -138,6 +138,7 @@ def select_absent_mentors(actor: Actor, *, now: datetime) -> AnySelect | None:
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
     away = and_(IS_MENTOR, GOES_ON, Mentor.away_until >= today(now=now))
+    stopped = stopped_lately(now=now) & actor.is_outside(Participation.organisation_id)
     names = func.aggregate_strings(Organisation.display_name, "\n")
     return (
         select(
@@ -149,7 +150,7 @@ def select_absent_mentors(actor: Actor, *, now: datetime) -> AnySelect | None:
         .join(Mentoring.participation)
         .join(Participation.cohort)
         .join(Participation.organisation)
-        .where(is_up_to(actor, now=now), or_(away, stopped_lately(now=now)))
+        .where(is_up_to(actor, now=now), or_(away, stopped))
         .group_by(Mentor.id, Person.name, Mentor.away_from, Mentor.away_until, Mentor.ended_on)
         .order_by(Mentor.ended_on.is_(None), Mentor.away_from, Mentor.id)
         .limit(FEW)

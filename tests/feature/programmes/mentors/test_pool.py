@@ -217,3 +217,14 @@ def test_a_mentor_who_must_prove_the_address_again_reads_of_no_company(
     browser.get("mentors.session", id=booked.id, expect=404)
     browser.get("mentors.week", expect=302)
     assert browser.response.location.startswith("/confirm-address")
+
+
+def test_colleagues_find_another_mentor_for_the_managers_own_company(
+    browser, make, team, place, mentor, mentoring
+):
+    make.Affiliation(person=team, organisation=place.organisation)
+    browser.sign_in(make.staff("programmes"))
+    browser.send("mentors.end", id=mentor.id)
+    assert "Find them another mentor" in browser.get("site.desk").text
+    browser.sign_in(team)
+    assert "Find them another mentor" not in browser.get("site.desk").text
