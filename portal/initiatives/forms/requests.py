@@ -109,7 +109,20 @@ def required_if_yes(form: Form, field: Field) -> None:
         raise StopValidation(str(_("Write how many.")) if needed else "")
 
 
-class AnswerForm(Form):
+class RequestForm(Form):
+    """A form that notes how far a request was when its page was opened."""
+
+    seen_version = SeenVersion()
+
+    @classmethod
+    def about(cls, help_request: HelpRequest) -> Self:
+        """Note which version is on the screen."""
+        form = cls()
+        form.seen_version.current = help_request.version
+        return form
+
+
+class AnswerForm(RequestForm):
     """Yes, no with a reason, or a question."""
 
     answer = RadioField(
@@ -128,7 +141,7 @@ class AnswerForm(Form):
     @classmethod
     def about(cls, help_request: HelpRequest) -> Self:
         """Propose as many as were asked for."""
-        form = cls()
+        form = super().about(help_request)
         if not form.is_submitted():
             form.quantity.data = help_request.quantity
         return form
@@ -141,7 +154,7 @@ class AnswerForm(Form):
             raise ValidationError(_("Write what you want to know."))
 
 
-class CallOffForm(BlankForm):
+class CallOffForm(RequestForm):
     """Why something comes to nothing."""
 
     reason = Prose(
@@ -151,18 +164,10 @@ class CallOffForm(BlankForm):
     )
 
 
-class ReplyForm(Form):
+class ReplyForm(RequestForm):
     """What the company answers."""
 
-    seen_version = SeenVersion()
     text = Prose(_("Your answer"), [InputRequired(_("Write an answer.")), TEXT])
-
-    @classmethod
-    def about(cls, help_request: HelpRequest) -> Self:
-        """Note which question is on the screen."""
-        form = cls()
-        form.seen_version.current = help_request.version
-        return form
 
 
 class DeliverForm(Form):

@@ -39,6 +39,9 @@ ASKED_ANEW = Sentence(N_("Another question was asked meanwhile. Go back and read
 READ_LAST_QUESTION = Sentence(
     N_("The request has changed since you opened this page. Read the last question, then send.")
 )
+MOVED_ON = Sentence(
+    N_("The request has changed since you opened this page. Read it once more, then send.")
+)
 CHANGED = Sentence(
     N_("The offer was changed since you opened this page. Read it once more, then ask.")
 )
@@ -95,22 +98,30 @@ def make_request(
     return request
 
 
-def lock_unanswered(request: HelpRequest) -> None:
+def lock_unanswered(request: HelpRequest, version: int | None) -> None:
     """Lock a request for its answer. Of two who answer at once, the second is a Mistake."""
     lock(request)
     if request.state is not HelpState.ASKED:
         raise Mistake("answer", ANSWERED)
+    require_seen(request, version)
+
+
+def require_seen(request: HelpRequest, version: int | None) -> None:
+    """Refuse a page that was opened before the last step of a locked request."""
+    if version not in {None, request.version}:
+        raise Mistake("seen_version", MOVED_ON)
 
 
 def agree_to_request(
-    request: HelpRequest, quantity: int, *, text: str = "", actor: Actor, now: datetime
-) -> None:
+    request: HelpRequest, quantity: int, *, text: str = "", version: int | None = None,
+    actor: Actor, now: datetime,
+) -> None:  # fmt: skip
     """Say yes to so many. Where it costs or is aid, somebody who binds the company takes it first.
 
     Whoever promises something of which there are so many in a year locks it before they count.
     """
     lock(request.item)
-    lock_unanswered(request)
+    lock_unanswered(request, version)
     require_membership(request, now=now)
     day = today(now=now)
     require_enough_left(request, quantity, year=day.year)
@@ -175,9 +186,11 @@ def accept_offer(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
     mail.queue(*letters.to_team(request, letters.TAKEN, people))
 
 
-def ask_company(request: HelpRequest, text: str, *, actor: Actor, now: datetime) -> None:
+def ask_company(
+    request: HelpRequest, text: str, *, version: int | None = None, actor: Actor, now: datetime
+) -> None:
     """Ask the company something before there is an answer."""
-    lock_unanswered(request)
+    lock_unanswered(request, version)
     step = HELP.make("question", request, actor=actor, now=now)
     add_message(request, text, actor=actor, now=now)
     audit_request(HelpAction.QUESTIONED, request, step, actor=actor, now=now)
@@ -223,16 +236,23 @@ def end_question(request: HelpRequest, move: str, *, actor: Actor, now: datetime
     return step
 
 
-def decline_request(request: HelpRequest, reason: str, *, actor: Actor, now: datetime) -> None:
+def decline_request(
+    request: HelpRequest, reason: str, *, version: int | None = None, actor: Actor, now: datetime
+) -> None:
     """Say no, and why."""
-    lock_unanswered(request)
+    lock_unanswered(request, version)
     step = close_request(request, "decline", reason=reason, actor=actor, now=now)
     audit_request(HelpAction.DECLINED, request, step, actor=actor, now=now)
     notify_company(request, letters.DECLINED, text=reason, now=now)
 
 
-def call_off(request: HelpRequest, reason: str, *, actor: Actor, now: datetime) -> None:
+def call_off(
+    request: HelpRequest, reason: str, *, version: int | None = None, actor: Actor, now: datetime
+) -> None:
     """Call off a request that was promised or questioned, and say why."""
+    lock(request)
+    if HELP.offers("call_off", request, actor=actor):  # else the workflow says why not
+        require_seen(request, version)
     step = close_request(request, "call_off", reason=reason, actor=actor, now=now)
     audit_request(HelpAction.CALLED_OFF, request, step, actor=actor, now=now)
     was_offer = request.agreed is not None and rules.needs_signature(request, request.agreed)

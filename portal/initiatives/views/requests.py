@@ -125,15 +125,23 @@ def answer(help_request: HelpRequest, form: AnswerForm) -> ResponseReturnValue:
             unknown=queries.unknown_aid(help_request, today=today(now=request_time())),
             keeps_aid=policy.programme_staff(current_actor()),
         )
-    actor, now, text = current_actor(), request_time(), form.text.data or ""
-    if form.answer.data is Answer.YES:
-        service.agree_to_request(help_request, form.quantity.data, text=text, actor=actor, now=now)
-    elif form.answer.data is Answer.NO:
-        service.decline_request(help_request, text, actor=actor, now=now)
-    else:
-        service.ask_company(help_request, text, actor=actor, now=now)
+    send_answer(help_request, form)
     flash_told(help_request, _("They have your answer."))
     return back_to(help_request)
+
+
+def send_answer(help_request: HelpRequest, form: AnswerForm) -> None:
+    """Do what the chosen answer means."""
+    actor, now, text = current_actor(), request_time(), form.text.data or ""
+    version = form.seen_version.data
+    if form.answer.data is Answer.YES:
+        service.agree_to_request(
+            help_request, form.quantity.data, text=text, version=version, actor=actor, now=now
+        )
+    elif form.answer.data is Answer.NO:
+        service.decline_request(help_request, text, version=version, actor=actor, now=now)
+    else:
+        service.ask_company(help_request, text, version=version, actor=actor, now=now)
 
 
 def flash_told(help_request: HelpRequest, text: str) -> None:
@@ -148,9 +156,12 @@ def call_off(help_request: HelpRequest, form: CallOffForm) -> ResponseReturnValu
     if is_shut(help_request, "call_off", form):
         return back_to(help_request)
     if not form.accepted:
-        return form.page("initiatives/call_off.html", help_request=help_request)
-    reason = form.reason.data or ""
-    service.call_off(help_request, reason, actor=current_actor(), now=request_time())
+        messages = queries.messages(help_request)
+        return form.page("initiatives/call_off.html", help_request=help_request, messages=messages)
+    reason, version = form.reason.data or "", form.seen_version.data
+    service.call_off(
+        help_request, reason, version=version, actor=current_actor(), now=request_time()
+    )
     flash_told(help_request, _("They are told why."))
     return back_to(help_request)
 

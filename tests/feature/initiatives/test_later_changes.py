@@ -232,3 +232,65 @@ def test_an_old_page_answers_no_newer_question(
     assert kept["text"] == "Ten thousand."
     company.send("initiatives.reply", kept, id=request.id)
     assert request.state is HelpState.ASKED
+
+
+@pytest.fixture
+def questioned(browser, another_browser, make, session, member, item, expert):
+    """Return a request with an open question; the other browser is the company's."""
+    ask(browser, make, member, item)
+    request = only(session)
+    answer(browser, request, expert.person, answer="question", text="Do you need all ten?")
+    another_browser.sign_in(request.asked_by, now=NOW)
+    return request
+
+
+def reply(company, request, text):
+    company.fill("initiatives.help_request", {"text": text}, id=request.id, form="[action$=reply]")
+
+
+@pytest.mark.parametrize("word", ["yes", "no", "question"])
+def test_an_old_page_answers_nothing_before_the_companys_reply_is_read(
+    browser, another_browser, make, session, member, item, expert, word
+):
+    ask(browser, make, member, item)
+    request = only(session)
+    another_browser.sign_in(make.staff("programmes"), now=NOW)
+    old = another_browser.get("initiatives.answer", id=request.id).select_one("main form")
+    answer(browser, request, expert.person, answer="question", text="Do you need all ten?")
+    browser.sign_in(request.asked_by, now=NOW)
+    reply(browser, request, "No, only two.")
+    typed = data_to_submit(old) | {"answer": word, "text": "As we said."}
+    page = another_browser.send("initiatives.answer", typed, id=request.id, expect=422)
+    assert "Read it once more" in page.main.text
+    assert "No, only two." in page.main.text
+    assert request.state is HelpState.ASKED
+    kept = data_to_submit(page.select_one("main form"))
+    assert (kept["answer"], kept["text"]) == (word, "As we said.")
+    another_browser.send("initiatives.answer", kept, id=request.id)
+    assert request.state is not HelpState.ASKED
+
+
+def test_an_old_page_calls_off_nothing_that_was_agreed_meanwhile(
+    browser, another_browser, make, questioned
+):
+    old = browser.get("initiatives.call_off", id=questioned.id).select_one("main form")
+    reply(another_browser, questioned, "All of them.")
+    answer(another_browser, questioned, make.staff("programmes"))
+    typed = data_to_submit(old) | {"reason": "You never answered."}
+    page = browser.send("initiatives.call_off", typed, id=questioned.id, expect=422)
+    assert "All of them." in page.main.text
+    assert "Agreed" in page.select_one(".lead").text
+    assert questioned.state is HelpState.AGREED
+    kept = data_to_submit(page.select_one("main form"))
+    browser.send("initiatives.call_off", kept, id=questioned.id)
+    assert (questioned.state, questioned.reason) == (HelpState.DECLINED, "You never answered.")
+
+
+def test_a_reply_with_a_mistake_is_shown_when_its_question_was_taken_back(
+    browser, another_browser, questioned
+):
+    browser.press("initiatives.help_request", "Take back the question", id=questioned.id)
+    typed = {"text": "Ten thousand. " * 250}
+    page = another_browser.send("initiatives.reply", typed, id=questioned.id, expect=422)
+    assert "What you wrote was not sent" in page.main.text
+    assert "Ten thousand." in page.main.text
