@@ -52,13 +52,13 @@ REASON = [InputRequired(_("Write why.")), MaxLength(1000)]
 LONG_BEFORE = N_("That is over a year before the cohort began, on %(day)s. Check the year.")
 
 
-class Sum(KronerField):
+class AmountField(KronerField):
     """An amount of aid or of a budget, in kroner."""
 
     most = LARGEST_SUM
 
 
-class SumOfEither(Sum):
+class SumOfEither(AmountField):
     """An amount in the currency that is chosen beside it, whether it is typed along or not."""
 
     unreadable = _("Write an amount, such as 4500 or 4500,50.")
@@ -82,7 +82,7 @@ class SumOfEither(Sum):
             raise ValidationError(str(self.other[currency]))
 
 
-class EuroSum(Sum):
+class EuroSum(AmountField):
     """An amount in euro. An amount in kroner is another one, and refused."""
 
     unreadable = _("Write an amount in euro, such as 4500 or 4500,50.")
@@ -148,7 +148,7 @@ class AidForm(Form):
 
     scheme = SelectField(_("Legal basis"), [InputRequired(_("Choose a legal basis."))])
     purpose = TrimmedField(_("What for?"), [InputRequired(_("Write what it is for.")), WORDS])
-    amount = Sum(_("How much?"), [InputRequired(_("Write an amount.")), above_zero])
+    amount = AmountField(_("How much?"), [InputRequired(_("Write an amount.")), above_zero])
     key = NewKey()
 
     @classmethod
@@ -320,7 +320,7 @@ class IndustryForm(Form):
 class TakeBackForm(Form):
     """How much of a grant is taken back, and why."""
 
-    amount = Sum(_("How much?"), [InputRequired(_("Write an amount.")), above_zero])
+    amount = AmountField(_("How much?"), [InputRequired(_("Write an amount.")), above_zero])
     reason = Prose(_("Why?"), REASON, description=_("The company reads this."))
     key = NewKey()
 

@@ -17,7 +17,7 @@ from portal.core.errors import Refused
 from portal.extensions import db
 from portal.members.imports import apply, queries, rules, service
 from portal.members.imports.plan.preview import preview_row
-from portal.members.imports.plan.row_plan import Plan
+from portal.members.imports.plan.row_plan import RowPlan
 from portal.members.imports.plan.rows import plan_rows
 from portal.members.imports.reader.company_register import look_up, mark_of
 from portal.members.imports.reader.fields import IDENTIFYING, LABELS
@@ -31,7 +31,7 @@ from portal.members.imports.reader.layout import (
     read_headings,
     read_table,
 )
-from portal.members.imports.reader.values import Finding, read_row
+from portal.members.imports.reader.values import RowFinding, read_row
 from portal.models import (
     Actor,
     ImportState,
@@ -176,7 +176,7 @@ def warn_of_unconfirmed(names: Sequence[str]) -> None:
         click.echo(f"Not confirmed yet, so check who administers them: {', '.join(names)}")
 
 
-def say_plan(plan: Plan) -> None:
+def say_plan(plan: RowPlan) -> None:
     """Say what one row would do, or what is wrong with it."""
     number = plan.values.number
     if mark := mark_of(plan.values):
@@ -189,7 +189,7 @@ def say_plan(plan: Plan) -> None:
         )
 
 
-def finding_text(name: str, finding: Finding) -> str:
+def finding_text(name: str, finding: RowFinding) -> str:
     """Write what is wrong with a field."""
     typed = f" “{finding.typed}”" if finding.typed else ""
     return f"{name}{typed}: {translate_sentence(finding.reason)}"

@@ -52,7 +52,7 @@ LAWFUL_STEPS = sorted(
 
 
 @dataclass(frozen=True)
-class Check:
+class Invariant:
     """A rule by its number, and a statement for the rows that break it: their id, their event's."""
 
     invariant: int
@@ -62,7 +62,7 @@ class Check:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Finding:
+class Violation:
     """A row that violates an invariant."""
 
     invariant: int
@@ -72,7 +72,7 @@ class Finding:
     event_id: UUID
 
 
-def check_places(event_id: UUID | None = None, *, now: datetime) -> list[Finding]:
+def check_places(event_id: UUID | None = None, *, now: datetime) -> list[Violation]:
     """Check every rule, for one event or for all. Returns what does not hold."""
     checks = (
         *quota_checks(),
@@ -86,14 +86,14 @@ def check_places(event_id: UUID | None = None, *, now: datetime) -> list[Finding
     return [finding for check in checks for finding in findings(check, event_id)]
 
 
-def findings(check: Check, event_id: UUID | None) -> Iterator[Finding]:
+def findings(check: Invariant, event_id: UUID | None) -> Iterator[Violation]:
     """Return the rows that break a rule, at most so many."""
     broken = check.broken.limit(MOST)
     if event_id is not None:
         _subject, event = broken.selected_columns
         broken = broken.where(event == event_id)
     for subject_id, of_event in db.session.execute(broken):
-        yield Finding(
+        yield Violation(
             invariant=check.invariant,
             about=Sentence(check.about),
             subject_type=check.subject_type,
@@ -102,11 +102,11 @@ def findings(check: Check, event_id: UUID | None) -> Iterator[Finding]:
         )
 
 
-def quota_checks() -> Iterator[Check]:
+def quota_checks() -> Iterator[Invariant]:
     """Check what quotas count against their size and their delegates."""
     quotas = select(Quota.id, Quota.event_id)
     about = N_("This quota holds fewer than none or more than its size.")
-    yield Check(1, about, quotas.where(or_(Quota.held < 0, Quota.held > Quota.size)), "quota")
+    yield Invariant(1, about, quotas.where(or_(Quota.held < 0, Quota.held > Quota.size)), "quota")
     holders = (
         select(func.count(Delegate.id))
         .join(ticket_quota, ticket_quota.c.ticket_id == Delegate.ticket_id)
@@ -115,10 +115,10 @@ def quota_checks() -> Iterator[Check]:
         .scalar_subquery()
     )
     about = N_("This quota counts other places than its delegates hold.")
-    yield Check(2, about, quotas.where(Quota.held != holders), "quota")
+    yield Invariant(2, about, quotas.where(Quota.held != holders), "quota")
 
 
-def delegate_checks() -> Iterator[Check]:
+def delegate_checks() -> Iterator[Invariant]:
     """Check each delegate against their ticket and their event."""
     delegates = select(Delegate.id, Delegate.event_id)
     without_quota = delegates.where(
@@ -126,25 +126,25 @@ def delegate_checks() -> Iterator[Check]:
         ~exists().where(ticket_quota.c.ticket_id == Delegate.ticket_id),
     )
     about = N_("This delegate holds a place, and the ticket takes none from any quota.")
-    yield Check(2, about, without_quota)
+    yield Invariant(2, about, without_quota)
     is_offered, ends = (
         Delegate.state == DelegateState.OFFERED,
         Delegate.offer_expires_at.is_not(None),
     )
     about = N_("This delegate has the end of an offer, and no offer; or the other way round.")
-    yield Check(3, about, delegates.where(is_offered != ends))
+    yield Invariant(3, about, delegates.where(is_offered != ends))
     elsewhere = delegates.join(TicketType, TicketType.id == Delegate.ticket_id).where(
         TicketType.event_id != Delegate.event_id
     )
-    yield Check(10, N_("This delegate has a ticket of another event."), elsewhere)
+    yield Invariant(10, N_("This delegate has a ticket of another event."), elsewhere)
     unpublished = delegates.join(Event, Event.id == Delegate.event_id).where(
         Delegate.state.in_(ACTIVE_STATES), Event.state != EventState.PUBLISHED
     )
     about = N_("This delegate is registered for an event that is cancelled or a draft.")
-    yield Check(12, about, unpublished)
+    yield Invariant(12, about, unpublished)
 
 
-def limit_checks() -> Iterator[Check]:
+def limit_checks() -> Iterator[Invariant]:
     """Check that nobody is registered twice, and no organisation has more than it may."""
     together = func.count().over
     active = (
@@ -168,15 +168,15 @@ def limit_checks() -> Iterator[Check]:
     )
     delegates = select(active.id, active.event_id)
     about = N_("This delegate is registered for the event twice.")
-    yield Check(4, about, delegates.where(active.same_address > 1))
+    yield Invariant(4, about, delegates.where(active.same_address > 1))
     delegates = delegates.where(active.organisation_id.is_not(None))
     about = N_("The organisation of this delegate has more delegates than it may.")
-    yield Check(5, about, delegates.where(active.in_all > active.most_in_all))
+    yield Invariant(5, about, delegates.where(active.in_all > active.most_in_all))
     about = N_("The organisation of this delegate has more of this ticket than it may.")
-    yield Check(5, about, delegates.where(active.of_ticket > active.most_of_ticket))
+    yield Invariant(5, about, delegates.where(active.of_ticket > active.most_of_ticket))
 
 
-def registration_checks() -> Iterator[Check]:
+def registration_checks() -> Iterator[Invariant]:
     """Check that a registration has people, all of its organisation and its event."""
     wrong = or_(
         Delegate.id.is_(None),
@@ -185,10 +185,10 @@ def registration_checks() -> Iterator[Check]:
     )
     registrations = select(Registration.id, Registration.event_id).outerjoin(Registration.delegates)
     about = N_("This registration has nobody in it, or somebody of elsewhere.")
-    yield Check(10, about, registrations.where(wrong).distinct(), "registration")
+    yield Invariant(10, about, registrations.where(wrong).distinct(), "registration")
 
 
-def history_checks() -> Iterator[Check]:
+def history_checks() -> Iterator[Invariant]:
     """Check each delegate against their history, and each of its rows against the one before."""
     history = DelegateHistory
     acquired = case((history.after.in_(HOLDING), 1), else_=0)
@@ -199,41 +199,41 @@ def history_checks() -> Iterator[Check]:
     delegates = select(Delegate.id, Delegate.event_id)
     holds = case((Delegate.state.in_(HOLDING_STATES), 1), else_=0)
     about = N_("This delegate took a place and let go another number of them.")
-    yield Check(8, about, delegates.where(holds != balance.scalar_subquery()))
+    yield Invariant(8, about, delegates.where(holds != balance.scalar_subquery()))
     ends_in = func.coalesce(last.scalar_subquery(), "")
     about = N_("The history of this delegate ends in another state, or there is none.")
-    yield Check(9, about, delegates.where(Delegate.state != ends_in))
+    yield Invariant(9, about, delegates.where(Delegate.state != ends_in))
 
     previous = func.lag(history.after).over(partition_by=history.delegate_id, order_by=history.seq)
     row = select(history, previous.label("previous")).subquery().c
     rows = select(row.delegate_id, row.event_id)
     about = N_("A line in the history of this delegate does not follow the one before.")
-    yield Check(9, about, rows.where(row.previous.is_distinct_from(row.before)))
+    yield Invariant(9, about, rows.where(row.previous.is_distinct_from(row.before)))
     unlawful = case(
         (row.before.is_(None), row.after.not_in(FIRST_STATES)),
         else_=tuple_(row.move, row.before, row.after).not_in(LAWFUL_STEPS),
     )
-    yield Check(9, N_("This delegate made a step that cannot be made."), rows.where(unlawful))
+    yield Invariant(9, N_("This delegate made a step that cannot be made."), rows.where(unlawful))
 
 
-def offer_checks() -> Iterator[Check]:
+def offer_checks() -> Iterator[Invariant]:
     """Check that offers were accepted in time, and ended at theirs."""
     history = DelegateHistory
     rows = select(history.delegate_id, history.event_id)
     in_time = func.coalesce(history.at < history.offer_expires_at, False)
     about = N_("This delegate accepted an offer that had ended.")
-    yield Check(11, about, rows.where(history.move == "accept", ~in_time))
+    yield Invariant(11, about, rows.where(history.move == "accept", ~in_time))
     about = N_("The offer to this delegate ended before its time.")
-    yield Check(11, about, rows.where(history.move == "expire", in_time))
+    yield Invariant(11, about, rows.where(history.move == "expire", in_time))
     too_long = (
         select(Delegate.id, Delegate.event_id)
         .join(Event, Event.id == Delegate.event_id)
         .where(Delegate.state == DelegateState.OFFERED, Delegate.offer_expires_at > Event.ends_at)
     )
-    yield Check(11, N_("The offer to this delegate lasts longer than the event."), too_long)
+    yield Invariant(11, N_("The offer to this delegate lasts longer than the event."), too_long)
 
 
-def waiting_list_checks(*, now: datetime) -> Iterator[Check]:
+def waiting_list_checks(*, now: datetime) -> Iterator[Invariant]:
     """Check that nobody waits for a place that is free, and that nobody was passed."""
     full = exists().where(
         ticket_quota.c.ticket_id == Delegate.ticket_id,
@@ -261,15 +261,15 @@ def waiting_list_checks(*, now: datetime) -> Iterator[Check]:
             ~behind,
         )
     )
-    yield Check(6, N_("This delegate waits, and there is room."), forgotten)
+    yield Invariant(6, N_("This delegate waits, and there is room."), forgotten)
 
     step = aliased(DelegateHistory)
     served = select(Delegate.id, Delegate.event_id).join(step, step.delegate_id == Delegate.id)
     about = N_("This delegate was offered a place before somebody who had waited longer for it.")
-    yield Check(7, about, served.where(step.move == "promote", passes_somebody(step)))
+    yield Invariant(7, about, served.where(step.move == "promote", passes_somebody(step)))
     at_once = step.move.in_(("register", "approve")), step.after == DelegateState.CONFIRMED.value
     about = N_("This delegate was confirmed at once, past somebody who waited for the place.")
-    yield Check(7, about, served.where(*at_once, passes_somebody(step)))
+    yield Invariant(7, about, served.where(*at_once, passes_somebody(step)))
 
 
 def passes_somebody(step: type[DelegateHistory]) -> ColumnElement[bool]:

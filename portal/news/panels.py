@@ -12,7 +12,7 @@ from portal.core.wording import N_, Sentence
 from portal.models import Actor, ArticleRevision, ArticleState, Organisation
 from portal.news import policy
 from portal.news.queries import articles, stories
-from portal.news.queries.stories import ABOUT, Subject
+from portal.news.queries.stories import ABOUT, StoryFilter
 from portal.web import files, navigation, panels
 from portal.web.navigation import Item
 from portal.web.panels import AdminEntry, DeskItem, Panel
@@ -93,7 +93,7 @@ def awaited_line(row: Row[UUID, datetime, str]) -> DeskItem:
 
 def on_home(*, now: datetime) -> Panel | None:
     """Show the newest news on the public home."""
-    rows = stories.newest_stories(Subject(), stories.ON_HOME, actor=None, now=now)
+    rows = stories.newest_stories(StoryFilter(), stories.ON_HOME, actor=None, now=now)
     return Panel(template="news/panels/on_home.html", rank=15, context={"stories": rows})
 
 
@@ -101,7 +101,7 @@ def of_organisation(
     organisation: Organisation, *, actor: Actor | None, now: datetime
 ) -> Panel | None:
     """Show the newest news about a member on its page."""
-    about = Subject(kind=ABOUT, id=organisation.id)
+    about = StoryFilter(kind=ABOUT, id=organisation.id)
     rows = stories.newest_stories(about, stories.OF_ORGANISATION, actor=actor, now=now)
     if not rows:
         return None

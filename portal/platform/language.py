@@ -202,7 +202,7 @@ def translate_sentence(sentence: Sentence) -> str:
     translated = look_up(sentence.text)
     if not sentence.values:
         return translated
-    gaps = Gaps(sentence.values)
+    gaps = PlaceholderValues(sentence.values)
     text = translated % gaps
     if gaps.in_other_language:
         return OtherLanguage.make(text, current(), escape(translated) % gaps)
@@ -218,7 +218,7 @@ def in_both(sentence: Sentence) -> Bilingual:
     return Bilingual(*texts)
 
 
-class Gaps(dict[str, object]):
+class PlaceholderValues(dict[str, object]):
     """What stands in the gaps of a sentence, put into words only where there is such a gap."""
 
     in_other_language = False

@@ -216,7 +216,7 @@ def values_in(sentence: object) -> Iterator[str]:
 
 
 @dataclass(frozen=True)
-class Attempt:
+class DeliveryAttempt:
     """A letter on its way to the mail server."""
 
     message: EmailMessage
@@ -257,7 +257,7 @@ def send(mail: str, *, secret: bool = False, urgent: bool = False) -> None:
             row.text = row.html = row.calendar = row.named = ""
 
 
-def begin_attempt(id: UUID, *, urgent: bool) -> Attempt | None:
+def begin_attempt(id: UUID, *, urgent: bool) -> DeliveryAttempt | None:
     """Take up a letter, unless it is sent, held back or gone. Raises Postponed in an outage."""
     with transaction():
         row, now = db.session.get(OutgoingMail, id, with_for_update=True), clock.now()
@@ -271,7 +271,7 @@ def begin_attempt(id: UUID, *, urgent: bool) -> Attempt | None:
             raise jobs.Postponed(outage.answer)
         is_first, row.state = row.state is MailState.QUEUED, MailState.SENDING
         sender = cluster.profile()
-        return Attempt(
+        return DeliveryAttempt(
             message=as_message(row, sender, writer_of(row)),
             person_id=row.person_id,
             is_first=is_first,
@@ -280,7 +280,7 @@ def begin_attempt(id: UUID, *, urgent: bool) -> Attempt | None:
         )
 
 
-def refusal_of(attempt: Attempt) -> str:
+def refusal_of(attempt: DeliveryAttempt) -> str:
     """Hand a letter over; return why the server turned it down for good, or nothing.
 
     Raises Postponed when it may take the letter later.

@@ -23,7 +23,7 @@ WAIT = Sentence(N_("That was tried too many times. Wait %(minutes)s minutes and 
 WAIT_ONE = Sentence(N_("That was tried too many times. Wait a minute and try again."))
 
 
-class Table(Storage):
+class DatabaseStorage(Storage):
     """The `limits` library's storage on our own table."""
 
     STORAGE_SCHEME = ["portal"]
@@ -79,7 +79,7 @@ class Table(Storage):
             connection.execute(delete(Throttle).where(Throttle.key == key))
 
 
-LIMITER = FixedWindowRateLimiter(Table())
+LIMITER = FixedWindowRateLimiter(DatabaseStorage())
 
 
 def parse_limit(limit: str) -> RateLimitItem:

@@ -61,7 +61,7 @@ class Question:
         return all(stems for language, stems in self.stems.items() if language in COMMON)
 
 
-class Result(NamedTuple):
+class SearchHit(NamedTuple):
     """One row that matches: its title and a piece of its text in one language."""
 
     language: str
@@ -71,11 +71,11 @@ class Result(NamedTuple):
 
 
 @dataclass(frozen=True, kw_only=True)
-class Group:
+class HitGroup:
     """What matches of one kind, and whether there is more."""
 
     source: Source
-    results: Sequence[Result]
+    results: Sequence[SearchHit]
     more: bool
 
 
@@ -94,7 +94,7 @@ def search(
     most: int,
     language: str,
     actor: Actor | None,
-) -> list[Group]:
+) -> list[HitGroup]:
     """Return what a visitor finds, by kind; the best of each kind first."""
     wanted: dict[str, AnySelect] = {}
     of_staff = (OF_STAFF,) if actor and actor.is_staff_of_any else ()
@@ -110,7 +110,7 @@ def search(
         documents = once_each(rows.get(source.kind, ()), language=language)
         if documents:
             results = [result(row, source, question, actor=actor) for row in documents[:most]]
-            groups.append(Group(source=source, results=results, more=len(documents) > most))
+            groups.append(HitGroup(source=source, results=results, more=len(documents) > most))
     return groups
 
 
@@ -230,9 +230,9 @@ def once_each(rows: Sequence[ResultRow], *, language: str) -> Sequence[ResultRow
     return list(by_subject.values())
 
 
-def result(row: ResultRow, source: Source, question: Question, *, actor: Actor | None) -> Result:
+def result(row: ResultRow, source: Source, question: Question, *, actor: Actor | None) -> SearchHit:
     """Return one row as a visitor is shown it."""
-    return Result(
+    return SearchHit(
         language=row.language,
         title=row.title,
         piece=excerpt(row.text, question.stems[row.language], language=row.language),

@@ -8,7 +8,7 @@ from flask.typing import ResponseReturnValue
 from portal.platform import language
 from portal.search import menu, queries, suggestions
 from portal.search.highlight import highlight
-from portal.search.queries import Question, Result
+from portal.search.queries import Question, SearchHit
 from portal.search.sources import SOURCES
 from portal.web.access import everyone, find_actor_if_known
 
@@ -43,7 +43,7 @@ def results() -> ResponseReturnValue:
     )
 
 
-def highlight_results(question: Question, results: Sequence[Result]) -> list[dict[str, str]]:
+def highlight_results(question: Question, results: Sequence[SearchHit]) -> list[dict[str, str]]:
     """Return what is shown of each result, with the words marked that match."""
     return [
         {

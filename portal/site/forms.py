@@ -74,9 +74,9 @@ class ClusterFields:
         description=_("Deadlines and other times are shown in it."),
     )
 
-    def details(self) -> service.Details:
+    def details(self) -> service.ClusterDetails:
         """Return the answers as the service takes them."""
-        return service.Details(
+        return service.ClusterDetails(
             name=self.name.data or "",
             place=self.place.data or "",
             sender_address=self.sender_address.data,
@@ -167,7 +167,7 @@ class ClusterForm(ClusterFields, VersionedForm, Form):
             form.edited_version.data = cluster.version
         return form
 
-    def details(self) -> service.Details:
+    def details(self) -> service.ClusterDetails:
         """Return the answers as the service takes them."""
         return replace(super().details(), asks_registers=self.asks_registers.data)
 

@@ -41,7 +41,7 @@ SET_UP_ALREADY = Sentence(
 
 
 @dataclass(frozen=True, kw_only=True)
-class Details:
+class ClusterDetails:
     """What a cluster says of itself. `zone` is an IANA name."""
 
     name: str
@@ -63,7 +63,7 @@ class Newcomer:
 
 def set_up(
     code: str,
-    details: Details,
+    details: ClusterDetails,
     *,
     administrator: Newcomer,
     now: datetime,
@@ -122,7 +122,7 @@ def is_good_code(code: str, *, now: datetime) -> bool:
 
 
 def found_cluster(
-    details: Details,
+    details: ClusterDetails,
     *,
     actor: Actor,
     now: datetime,
@@ -141,7 +141,7 @@ def found_cluster(
     return cluster
 
 
-def write_first_pages(details: Details, *, now: datetime) -> None:
+def write_first_pages(details: ClusterDetails, *, now: datetime) -> None:
     """Write the pages that a portal begins with, for editors to make their own.
 
     They have no author. Pages that are there already are left alone.
@@ -161,7 +161,7 @@ def write_first_pages(details: Details, *, now: datetime) -> None:
 
 def change_cluster(
     cluster: Cluster,
-    details: Details,
+    details: ClusterDetails,
     *,
     version: int | None,
     actor: Actor,

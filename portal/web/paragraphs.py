@@ -10,7 +10,7 @@ if TYPE_CHECKING:
     from markdown_it.token import Token
 
 
-class Words(TypedDict):
+class TextRun(TypedDict):
     """Words that are set alike."""
 
     text: str
@@ -24,7 +24,7 @@ class Paragraph(TypedDict):
     level: int
     mark: str
     heading: bool
-    words: list[Words]
+    words: list[TextRun]
 
 
 def read_paragraphs(text: str) -> Iterator[Paragraph]:
@@ -43,7 +43,7 @@ def read_paragraphs(text: str) -> Iterator[Paragraph]:
             mark = ""
 
 
-def read_words(paragraph: "Token") -> Iterator[Words]:
+def read_words(paragraph: "Token") -> Iterator[TextRun]:
     """Yield the words of a paragraph. Links say where they lead."""
     strong, emphasis, address = 0, 0, ""
     for token in paragraph.children or [paragraph]:
@@ -59,7 +59,7 @@ def read_words(paragraph: "Token") -> Iterator[Words]:
         elif text and address.endswith(text):
             address = ""
         if text:
-            yield Words(text=text, strong=strong > 0, emphasised=emphasis > 0)
+            yield TextRun(text=text, strong=strong > 0, emphasised=emphasis > 0)
 
 
 def plain_text(text: str) -> str:

@@ -52,7 +52,7 @@ def wrap_view(
 
     @wraps(page)
     def guarded_view(**address: object) -> Response:
-        visit = Visit(page, enter, address, again=again)
+        visit = GuardedRequest(page, enter, address, again=again)
         try:
             response = visit.read(form)
             if response is None:
@@ -69,7 +69,7 @@ def wrap_view(
     return guarded_view
 
 
-class Visit:
+class GuardedRequest:
     """One request to a guarded view."""
 
     def __init__(

@@ -134,7 +134,7 @@ def asked_often(app, browser, make, firm):
     key = throttle.parse_limit("20 per 1 hour").key_for("asking", str(person.id))
     browser.sign_in(person)
     with app.app_context():
-        throttle.Table().incr(key, 3600, amount=19)
+        throttle.DatabaseStorage().incr(key, 3600, amount=19)
 
 
 @pytest.mark.usefixtures("asked_often")

@@ -70,7 +70,7 @@ from portal.programmes.queries.cohort_companies import CompanyFilter, all_lines,
 from portal.programmes.queries.figure_curves import own_figures
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.rules.cohort_needs import Need
-from portal.programmes.rules.portfolio import Change
+from portal.programmes.rules.portfolio import FigureChange
 from portal.programmes.rules.support import support_lines, value_by_scheme
 from tests.support.demo_portal import NOW, PASSWORD, DemoPortal
 
@@ -157,7 +157,7 @@ def test_a_cohort_has_a_year_behind_it_with_one_company_sold_and_one_silent(
     figures = portfolio.requested_figures(cohort)
     employees = portfolio.changes(cohort, figures, today=NOW.date(), actor=staff)[0].change
     # Counted by hand in figures.toml.
-    assert employees == Change(
+    assert employees == FigureChange(
         companies=8, counted=6, before=306_00, now=354_00, sold=1, silent=1
     )  # fmt: skip
     silent = [cause.company for cause in causes_of_manager([Need.SILENT], actor=staff, now=NOW)]

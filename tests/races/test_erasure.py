@@ -227,7 +227,7 @@ def appoint(email, **by):
 
 
 def add_to_initiative(email, **by):
-    colleague = initiatives.Colleague(email=email, role=next(iter(InitiativeRole)))
+    colleague = initiatives.NewTeamMember(email=email, role=next(iter(InitiativeRole)))
     initiatives.add_person(db.session.scalar(select(Initiative)), colleague, **by)
 
 

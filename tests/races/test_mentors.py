@@ -12,7 +12,7 @@ from portal.extensions import db
 from portal.models import Mentoring, MentorSession, Participation, ParticipationState, SessionState
 from portal.platform.database import begin, transaction
 from portal.programmes.service import mentor_sessions, mentorings
-from portal.programmes.service.mentorings import Terms
+from portal.programmes.service.mentorings import MentoringTerms
 from tests.factories.base import days
 from tests.races.concurrency import Race, load_actor, no_patch
 
@@ -33,7 +33,7 @@ def agree(participation_id: UUID, mentor_id: UUID, person_id: UUID) -> None:
     """Give a company its mentor, as the page does."""
     with transaction():
         place = db.session.get_one(Participation, participation_id)
-        terms = Terms(goal="A customer", hours=6)
+        terms = MentoringTerms(goal="A customer", hours=6)
         mentorings.begin_mentoring(
             place, mentor_id, terms, actor=load_actor(person_id), now=clock.now()
         )

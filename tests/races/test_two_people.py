@@ -55,7 +55,7 @@ def test_nothing_begins_for_a_company_that_leaves(overlap, make, staff, place, n
         participation=place, state="achieved", assessed_at=days(-1), assessed_by_id=staff.id
     )
     when = mentor_sessions.Appointment(starts_at=days(8), minutes=60)
-    terms, day = mentorings.Terms(goal="A customer", hours=1), days(9).date()
+    terms, day = mentorings.MentoringTerms(goal="A customer", hours=1), days(9).date()
 
     def give(template, cohort, **by) -> None:
         milestone_templates.plan_from_templates([template], cohort, None, due_on=day, **by)

@@ -17,7 +17,7 @@ from sqlalchemy.exc import DatabaseError
 
 from portal.cli import schema
 from portal.cli.backup import archive, load, migration, revocations, rows
-from portal.cli.backup.problem import Problem
+from portal.cli.backup.problem import BackupError
 from portal.extensions import db
 from portal.platform import file_store, outages
 from portal.platform.outages import UNAVAILABLE
@@ -107,7 +107,7 @@ def _explain_failures(file: Path) -> Iterator[None]:
 
     try:
         yield
-    except Problem as problem:
+    except BackupError as problem:
         raise click.ClickException(str(problem)) from problem
     except OSError as error:
         raise click.ClickException(f"{error.filename or file}: {error.strerror}.") from error

@@ -19,7 +19,7 @@ from obstore.store import ObjectStore
 from sqlalchemy import Connection, Engine, select
 
 from portal.cli.backup import rows
-from portal.cli.backup.problem import Problem
+from portal.cli.backup.problem import BackupError
 from portal.cli.backup.rows import SavedTable
 from portal.core import clock
 from portal.models import Base, StoredFile
@@ -30,7 +30,7 @@ CHUNK = 1 << 20
 
 
 @dataclass(frozen=True, kw_only=True)
-class Part:
+class ManifestEntry:
     """What one member of the archive must turn out to be."""
 
     sha256: str
@@ -45,8 +45,8 @@ class Manifest:
     format: int
     made_at: str
     revision: str
-    tables: dict[str, Part]
-    files: dict[str, Part]
+    tables: dict[str, ManifestEntry]
+    files: dict[str, ManifestEntry]
 
 
 def write(path: Path, *, engine: Engine, store: ObjectStore) -> tuple[Manifest, list[str]]:
@@ -55,7 +55,7 @@ def write(path: Path, *, engine: Engine, store: ObjectStore) -> tuple[Manifest, 
     Returned with what it holds are the files that the database names and the store has no more.
     """
     if path.exists():
-        raise Problem(f"{path} exists already: name a new file.")
+        raise BackupError(f"{path} exists already: name a new file.")
     # A name of its own: a backup that was killed leaves its draft behind.
     draft = path.with_name(f"{path.name}.{secrets.token_hex(4)}.draft")
     try:
@@ -85,14 +85,16 @@ def check(path: Path) -> Manifest:
     try:
         manifest, sums = _read_through(path)
     except (OSError, EOFError, tarfile.TarError, zlib.error) as error:
-        raise Problem(f"{path} cannot be read as a backup: {error}.") from error
+        raise BackupError(f"{path} cannot be read as a backup: {error}.") from error
     if manifest is None:
-        raise Problem(f"{path} is not a whole backup: its manifest is missing.")
+        raise BackupError(f"{path} is not a whole backup: its manifest is missing.")
     expected = {f"rows/{name}.jsonl": part.sha256 for name, part in manifest.tables.items()}
     expected |= {f"files/{name}": part.sha256 for name, part in manifest.files.items()}
     if sums != expected:
         wrong = sorted(name for name in sums | expected if sums.get(name) != expected.get(name))
-        raise Problem(f"{path} is damaged: {wrong[0]} is not what was saved. Nothing was changed.")
+        raise BackupError(
+            f"{path} is damaged: {wrong[0]} is not what was saved. Nothing was changed."
+        )
     return manifest
 
 
@@ -158,25 +160,27 @@ def _read_rows(path: Path, manifest: Manifest) -> None:
             for _row in rows.read(Base.metadata.tables[saved.name], saved):
                 pass
         except ValueError as error:
-            raise Problem(f"A row of {saved.name} could not be restored: {error}.") from error
+            raise BackupError(f"A row of {saved.name} could not be restored: {error}.") from error
 
 
-def _put_tables(tar: tarfile.TarFile, connection: Connection) -> Iterator[tuple[str, Part]]:
+def _put_tables(
+    tar: tarfile.TarFile, connection: Connection
+) -> Iterator[tuple[str, ManifestEntry]]:
     for saved in rows.dump_all(connection, Base.metadata.tables.values()):
         with tempfile.TemporaryFile() as file:
             count = _write_lines(file, saved.lines)
             sha256 = _put(tar, f"rows/{saved.name}.jsonl", file)
-            yield saved.name, Part(sha256=sha256, count=count, columns=list(saved.columns))
+            yield saved.name, ManifestEntry(sha256=sha256, count=count, columns=list(saved.columns))
 
 
-def _put_files(tar: tarfile.TarFile, store: ObjectStore) -> Iterator[tuple[str, Part]]:
+def _put_files(tar: tarfile.TarFile, store: ObjectStore) -> Iterator[tuple[str, ManifestEntry]]:
     for found in store.list():
         for meta in found:
             try:
                 content = io.BytesIO(bytes(store.get(meta["path"]).bytes()))
             except FileNotFoundError:  # deleted since it was listed
                 continue
-            yield meta["path"], Part(sha256=_put(tar, f"files/{meta['path']}", content))
+            yield meta["path"], ManifestEntry(sha256=_put(tar, f"files/{meta['path']}", content))
 
 
 def _write_lines(file: IO[bytes], lines: Iterable[bytes]) -> int:
@@ -209,14 +213,14 @@ def _read_manifest(text: bytes) -> Manifest:
     try:
         manifest: dict[str, Any] = json.loads(text)
         if manifest.get("format") != FORMAT:
-            raise Problem("The backup was made by a newer portal: update this one first.")
+            raise BackupError("The backup was made by a newer portal: update this one first.")
         tables, files = (
-            {name: Part(**part) for name, part in manifest.pop(kind).items()}
+            {name: ManifestEntry(**part) for name, part in manifest.pop(kind).items()}
             for kind in ("tables", "files")
         )
         return Manifest(**manifest, tables=tables, files=files)
     except (ValueError, KeyError, TypeError) as error:
-        raise Problem("The manifest of the backup cannot be read.") from error
+        raise BackupError("The manifest of the backup cannot be read.") from error
 
 
 @contextmanager

@@ -9,7 +9,7 @@ from sqlalchemy import Connection, Engine, Table, exists, func, inspect, select,
 
 from portal.cli.backup import rows
 from portal.cli.backup.archive import Manifest, saved_files
-from portal.cli.backup.problem import Problem
+from portal.cli.backup.problem import BackupError
 from portal.cli.backup.rows import SavedTable
 from portal.models import Base, Cluster, Organisation, Person
 
@@ -56,7 +56,7 @@ def refuse_to_overwrite(connection: Connection) -> None:
     tables = inspect(connection).get_table_names()
     for model in BEGUN:
         if model.__tablename__ in tables and connection.scalar(select(exists(select(model.id)))):
-            raise Problem(
+            raise BackupError(
                 f"The database is not empty ({model.__tablename__} has rows): use another one, or"
                 " add --replace to delete what it holds."
             )

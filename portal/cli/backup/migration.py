@@ -16,7 +16,7 @@ from portal.cli import schema
 from portal.cli.backup import rows
 from portal.cli.backup.archive import Manifest, saved_tables, snapshot
 from portal.cli.backup.load import replace_rows
-from portal.cli.backup.problem import Problem
+from portal.cli.backup.problem import BackupError
 from portal.cli.backup.rows import SavedTable
 from portal.config.addresses import sqlite_url
 from portal.extensions import db
@@ -48,7 +48,7 @@ def newest_revision() -> str | None:
 
 def _refuse_unknown(revision: str) -> None:
     if not schema.is_known(revision):
-        raise Problem(
+        raise BackupError(
             f"The backup was made at migration {revision}, which this portal does not know:"
             " update the portal first."
         )

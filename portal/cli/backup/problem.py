@@ -1,5 +1,5 @@
 """What can go wrong with a backup."""
 
 
-class Problem(Exception):
+class BackupError(Exception):
     """Why a backup or a restore stops, in one sentence; nothing was changed."""

@@ -41,7 +41,7 @@ def found_cluster(demo: Demo, password_hash: str, *, now: datetime) -> None:
     db.session.flush()
     demo.people[admin["key"]] = demo.people[admin["name"]] = person.id
     staff_roles.give_grant(person, StaffRole.ADMINISTRATOR, actor=PORTAL, now=now)
-    details = site.Details(
+    details = site.ClusterDetails(
         name=cluster["name"],
         place=cluster["place"],
         sender_address=cluster["sender"],

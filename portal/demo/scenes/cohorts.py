@@ -15,7 +15,7 @@ MISSED, REMINDED = timedelta(days=8), timedelta(days=7)
 
 
 @dataclass(frozen=True)
-class Goal:
+class DemoMilestone:
     """A milestone of the demo: whose, who is responsible there, and what it says."""
 
     company: tuple[str, str]
@@ -51,7 +51,7 @@ def schedule_company(demo: Demo, script: Entry, entry: Entry, *, delay: timedelt
     planned_at = at(script["planned"]) + delay
     demo.add(planned_at - timedelta(days=1), name_responsible, key, entry["responsible"])
     for milestone in entry.get("milestone", ()):
-        goal = Goal(key, entry["responsible"], milestone)
+        goal = DemoMilestone(key, entry["responsible"], milestone)
         demo.add(planned_at, plan_milestone, goal)
         schedule_milestone(demo, goal)
     for word, move_name in (
@@ -66,7 +66,7 @@ def schedule_company(demo: Demo, script: Entry, entry: Entry, *, delay: timedelt
             demo.add(at(entry[word]), end_participation, key, entry)
 
 
-def schedule_milestone(demo: Demo, goal: Goal) -> None:
+def schedule_milestone(demo: Demo, goal: DemoMilestone) -> None:
     """Add how far a milestone came: begun, handed in, judged, missed or dropped."""
     due, state = goal.script["due"], MilestoneState.of(goal.script["state"])
     day = demo.calendar.at(f"{due} 10:00")
@@ -129,7 +129,7 @@ def end_participation(demo: Demo, key: tuple[str, str], entry: Entry, *, now: da
         cohorts.terminate_participation(row, reason=reason, actor=actor, now=now)
 
 
-def plan_milestone(demo: Demo, goal: Goal, *, now: datetime) -> None:
+def plan_milestone(demo: Demo, goal: DemoMilestone, *, now: datetime) -> None:
     """Plan a milestone."""
     words = milestones.MilestoneWords(
         title=goal.script["title"],
@@ -141,37 +141,39 @@ def plan_milestone(demo: Demo, goal: Goal, *, now: datetime) -> None:
     milestones.plan_milestone(participation(demo, goal.company), words, actor=actor, now=now)
 
 
-def milestone(demo: Demo, goal: Goal) -> Milestone:
+def milestone(demo: Demo, goal: DemoMilestone) -> Milestone:
     """Return a company's milestone by its title."""
     place = participation(demo, goal.company)
     return one(Milestone, participation_id=place.id, title=goal.script["title"])
 
 
-def act_as_portal(demo: Demo, goal: Goal, action: Callable[..., None], *, now: datetime) -> None:
+def act_as_portal(
+    demo: Demo, goal: DemoMilestone, action: Callable[..., None], *, now: datetime
+) -> None:
     """Let the portal remind of a day that is near, or count the milestone as missed."""
     action(milestone(demo, goal), actor=PORTAL, now=now)
 
 
-def start_milestone(demo: Demo, goal: Goal, *, now: datetime) -> None:
+def start_milestone(demo: Demo, goal: DemoMilestone, *, now: datetime) -> None:
     """Let a milestone's owner start it."""
     actor = demo.actor(goal.owner, now=now)
     milestones.start_milestone(milestone(demo, goal), actor=actor, now=now)
 
 
-def hand_in_milestone(demo: Demo, goal: Goal, *, now: datetime) -> None:
+def hand_in_milestone(demo: Demo, goal: DemoMilestone, *, now: datetime) -> None:
     """Let a milestone's owner hand it in."""
     actor = demo.actor(goal.owner, now=now)
     row = milestone(demo, goal)
     milestones.hand_in(row, evidence=goal.script["evidence"], actor=actor, now=now)
 
 
-def judge_milestone(demo: Demo, goal: Goal, *, now: datetime) -> None:
+def judge_milestone(demo: Demo, goal: DemoMilestone, *, now: datetime) -> None:
     """Let staff count it as achieved."""
     row, actor = milestone(demo, goal), demo.actor(PROGRAMME_LEAD, now=now)
     milestones.judge_milestone(row, achieved=True, note=goal.script["note"], actor=actor, now=now)
 
 
-def drop_milestone(demo: Demo, goal: Goal, *, now: datetime) -> None:
+def drop_milestone(demo: Demo, goal: DemoMilestone, *, now: datetime) -> None:
     """Let staff give it up, as agreed with the company."""
     row, actor = milestone(demo, goal), demo.actor(PROGRAMME_LEAD, now=now)
     milestones.drop_milestone(row, reason=goal.script["note"], actor=actor, now=now)

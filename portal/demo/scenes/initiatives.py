@@ -16,7 +16,7 @@ from portal.demo.steps import Demo, Step, one
 from portal.initiatives.queries.requests import RequestedHelp
 from portal.initiatives.service import catalogue, initiatives, reminders, requests
 from portal.initiatives.service.catalogue import ItemTerms
-from portal.initiatives.service.initiatives import Colleague, ContractTerms, InitiativeWords
+from portal.initiatives.service.initiatives import ContractTerms, InitiativeWords, NewTeamMember
 from portal.models import (
     CatalogueItem,
     HelpAudience,
@@ -76,7 +76,7 @@ def make_centre(demo: Demo, script: Entry, *, now: datetime) -> None:
             terms = ContractTerms(title=title, starts_on=day(first), ends_on=day(last))
             initiatives.add_contract(partner, terms, key=uuid7(), actor=actor, now=now)
     for entry in script["person"]:
-        colleague = Colleague(
+        colleague = NewTeamMember(
             email=demo.person(entry["name"]).email, role=InitiativeRole.of(entry["role"]),
             title=entry["title"], listed=True,
         )  # fmt: skip

@@ -171,7 +171,7 @@ def propose_in_writing(demo: Demo, entry: Entry, *, now: datetime) -> None:
         title=title_in_both(entry), text=text_in_both(entry, "proposal"),
         outcome=ResolutionOutcome.ADOPTED, audience=GovernanceAudience.MEMBERS,
     )  # fmt: skip
-    proposal = written_procedures.Proposal(
+    proposal = written_procedures.WrittenProposal(
         words=words,
         reasons=text_in_both(entry, "text"),
         closes_at=demo.calendar.at(entry["closes"]),

@@ -79,7 +79,7 @@ def open_hours(demo: Demo, entry: Entry, *, now: datetime) -> None:
 def agree_mentoring(demo: Demo, pair: Entry, *, now: datetime) -> None:
     """Give a company its mentor."""
     place = participation(demo, (pair["cohort"], pair["organisation"]))
-    terms = mentorings.Terms(goal=pair["goal"], hours=pair["hours"])
+    terms = mentorings.MentoringTerms(goal=pair["goal"], hours=pair["hours"])
     mentor = mentor_of(demo, pair["mentor"])
     mentorings.begin_mentoring(
         place, mentor.id, terms, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now
@@ -110,7 +110,7 @@ def session_at(demo: Demo, pair: Entry, session: Entry) -> MentorSession:
 def report_session(demo: Demo, pair: Entry, session: Entry, *, now: datetime) -> None:
     """Let the mentor say how it went."""
     row, actor = session_at(demo, pair, session), demo.actor(pair["mentor"], now=now)
-    notes = mentor_reports.Notes(
+    notes = mentor_reports.SessionNotes(
         notes=session["notes"], agreed=session["agreed_on"], staff_notes=session["staff_notes"]
     )
     mentor_reports.report_session(row, absent_side(session), notes, actor=actor, now=now)

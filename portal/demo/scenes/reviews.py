@@ -79,7 +79,7 @@ def reviewer_of(demo: Demo, entry: Entry) -> Reviewer:
 
 def accept_invitation(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let a reviewer accept the invitation."""
-    commitment = reviewers.Commitment(
+    commitment = reviewers.ReviewerCapacity(
         capacity=entry["offers"],
         trades=[demo.tags[key].id for key in entry["trades"]],
         ties=entry.get("ties", ()),
@@ -116,5 +116,5 @@ def write_review(demo: Demo, entry: Entry, number: int, *, now: datetime) -> Non
         criterion.id: reviews.ScoreInput(value=value, comment=feedback if value in {1, 5} else "")
         for criterion, value in zip(row.stage.criteria, values, strict=True)
     }
-    opinion = reviews.Opinion(scores=scores, feedback=feedback)
+    opinion = reviews.ReviewAnswers(scores=scores, feedback=feedback)
     reviews.fill_in(row, opinion, finished=True, version=row.version, actor=actor, now=now)

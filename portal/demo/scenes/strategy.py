@@ -134,7 +134,7 @@ def answer_thoughts(demo: Demo, entry: Entry, *, now: datetime) -> None:
     for answers in (each for each in entry["answer"] if "outcome" in each):
         response = voice_of(entry, demo.organisations[answers["organisation"]])
         thought = one(ConsultationAnswer, response_id=response.id, text=answers["text"])
-        verdict = consultations.Verdict(
+        verdict = consultations.ThoughtDecision(
             outcome=ThoughtOutcome.of(answers["outcome"]),
             reason=Bilingual(answers["reason_en"], answers["reason_nb"]),
             action_id=action_by_key(answers["into"]).id if "into" in answers else None,

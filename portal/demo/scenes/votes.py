@@ -40,7 +40,7 @@ def schedule(demo: Demo) -> None:
 
 def count_by_tier(demo: Demo, statutes: Entry, *, now: datetime) -> None:
     """Let the statutes give members as many votes as their kind of membership says."""
-    terms = terms_service.Terms(
+    terms = terms_service.StatuteTerms(
         grace_days=statutes["grace_days"],
         reinstatement_months=statutes["reinstatement_months"],
         resignation=ResignationTakes.PERIOD_END,

@@ -9,7 +9,7 @@ from portal.governance.votes import policy
 from portal.governance.votes.presentation import name_option
 from portal.governance.votes.queries import electorate
 from portal.governance.votes.queries.ballots import secret_ballots
-from portal.governance.votes.queries.results import Result, read_result
+from portal.governance.votes.queries.results import VoteResult, read_result
 from portal.governance.votes.rules import ballots as rules
 from portal.governance.votes.rules.results import Turnout
 from portal.models import Actor, Ballot, BallotKind, BallotState, BodyMeeting
@@ -71,14 +71,14 @@ def annexes_to_minutes(meeting: BodyMeeting, *, actor: Actor) -> Iterator[Mappin
         }
 
 
-def result_part(ballot: Ballot, result: Result, turnout: Turnout) -> Mapping[str, object]:
+def result_part(ballot: Ballot, result: VoteResult, turnout: Turnout) -> Mapping[str, object]:
     """Return the part with the numbers."""
     numbers = result_numbers(ballot, result, turnout)
     entries = [{"name": name, "value": value} for name, value in numbers]
     return {"heading": translate(N_("Result")), "numbers": entries}
 
 
-def result_numbers(ballot: Ballot, result: Result, turnout: Turnout) -> list[list[str]]:
+def result_numbers(ballot: Ballot, result: VoteResult, turnout: Turnout) -> list[list[str]]:
     """Return what was counted and what came of it, each as a name and a value."""
     numbers = [[name_option(option), str(votes)] for option, votes in result.votes.items()]
     numbers += [
@@ -102,7 +102,7 @@ def result_numbers(ballot: Ballot, result: Result, turnout: Turnout) -> list[lis
     return numbers
 
 
-def election_numbers(ballot: Ballot, result: Result) -> Iterator[list[str]]:
+def election_numbers(ballot: Ballot, result: VoteResult) -> Iterator[list[str]]:
     """Yield to what an election was and who won it, each as a name and a value."""
     if ballot.seats_body:
         yield [translate(N_("Elected to")), localized_text(ballot.seats_body, "name")]

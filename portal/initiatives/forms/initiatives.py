@@ -13,7 +13,7 @@ from wtforms.widgets import CheckboxInput, ListWidget
 from portal.core.addresses import email_address
 from portal.extensions import db
 from portal.initiatives.queries import initiatives as queries
-from portal.initiatives.service.initiatives import Colleague, ContractTerms, InitiativeWords
+from portal.initiatives.service.initiatives import ContractTerms, InitiativeWords, NewTeamMember
 from portal.models import (
     Initiative,
     InitiativeContract,
@@ -193,9 +193,9 @@ class ColleagueForm(BlankForm, RoleForm):
         description=_("The address of their account here."),
     )
 
-    def colleague(self) -> Colleague:
+    def colleague(self) -> NewTeamMember:
         """Return whom to add."""
-        return Colleague(
+        return NewTeamMember(
             email=self.email.data or "", role=self.role.data, title=self.title.data or "",
             listed=bool(self.listed.data),
         )  # fmt: skip

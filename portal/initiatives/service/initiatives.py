@@ -96,7 +96,7 @@ class ContractTerms:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Colleague:
+class NewTeamMember:
     """Whom to add to an initiative, and what they do there."""
 
     email: str
@@ -328,7 +328,7 @@ def write_contract(contract: InitiativeContract, terms: ContractTerms, *, actor:
 
 
 def add_person(
-    initiative: Initiative, colleague: Colleague, *, actor: Actor, now: datetime
+    initiative: Initiative, colleague: NewTeamMember, *, actor: Actor, now: datetime
 ) -> InitiativePerson:
     """Let somebody with an account work in an initiative, for the organisation they belong to.
 

@@ -63,7 +63,7 @@ class InvalidAnswer(Refused):
 
 
 @dataclass(frozen=True, kw_only=True)
-class Attempt:
+class IssuerSignIn:
     """One try to sign in at an issuer, kept in the browser that makes it, signed.
 
     `person` is who wants to link it to their account; nothing when somebody signs in.
@@ -80,7 +80,7 @@ class Attempt:
     @classmethod
     def begin(
         cls, issuer: Issuer, *, now: datetime, person: str = "", after: str = ""
-    ) -> "Attempt":
+    ) -> "IssuerSignIn":
         """Begin to sign in at an issuer."""
         return cls(
             issuer=issuer.key,
@@ -93,7 +93,7 @@ class Attempt:
         )
 
     @classmethod
-    def from_session(cls, values: object) -> "Attempt | None":
+    def from_session(cls, values: object) -> "IssuerSignIn | None":
         """Read an attempt from the browser's session."""
         return cls(**values) if isinstance(values, dict) else None
 
@@ -226,7 +226,7 @@ def fetch_metadata(issuer: Issuer) -> Mapping[str, Any]:
     return document
 
 
-def authorisation_url(issuer: Issuer, attempt: Attempt, *, back: str) -> str:
+def authorisation_url(issuer: Issuer, attempt: IssuerSignIn, *, back: str) -> str:
     """Return the address at which somebody signs in at an issuer and comes back from."""
     document = finish_in_time(partial(fetch_metadata, issuer), issuer)
     endpoint = require_https(document.get("authorization_endpoint"), issuer)
@@ -256,7 +256,7 @@ def client(issuer: Issuer, back: str, metadata: Mapping[str, Any]) -> Any:
 
 
 def exchange_code(
-    issuer: Issuer, attempt: Attempt, code: str, *, back: str, now: datetime
+    issuer: Issuer, attempt: IssuerSignIn, code: str, *, back: str, now: datetime
 ) -> IssuerClaims:
     """Exchange a code for the claims about a person, within some seconds."""
     work = partial(fetch_claims, issuer, attempt, code, back=back, now=now)
@@ -264,7 +264,7 @@ def exchange_code(
 
 
 def fetch_claims(
-    issuer: Issuer, attempt: Attempt, code: str, *, back: str, now: datetime
+    issuer: Issuer, attempt: IssuerSignIn, code: str, *, back: str, now: datetime
 ) -> IssuerClaims:
     """Ask an issuer who somebody is, and check every part of the answer."""
     metadata = fetch_metadata(issuer)
@@ -280,7 +280,9 @@ def fetch_claims(
     )
 
 
-def fetch_tokens(issuer: Issuer, attempt: Attempt, code: str, *, back: str) -> Mapping[str, Any]:
+def fetch_tokens(
+    issuer: Issuer, attempt: IssuerSignIn, code: str, *, back: str
+) -> Mapping[str, Any]:
     """Exchange an authorisation code for tokens."""
     import requests  # noqa: PLC0415 - as above
     from authlib.common.errors import AuthlibBaseError  # type: ignore[import-untyped]  # noqa: PLC0415 - as above

@@ -18,12 +18,16 @@ from portal.extensions import db
 from portal.members.accounts.service import staff_roles
 from portal.members.audit_actions import MemberAction
 from portal.members.imports.audit_actions import ImportAction
-from portal.members.imports.plan.existing_records import OrganisationRecord, Records, load_records
+from portal.members.imports.plan.existing_records import (
+    ExistingRecords,
+    OrganisationRecord,
+    load_records,
+)
 from portal.members.imports.plan.preview import store_findings, to_json
-from portal.members.imports.plan.row_plan import PersonPlan, Plan
+from portal.members.imports.plan.row_plan import PersonPlan, RowPlan
 from portal.members.imports.plan.rows import plan_row, update_records
 from portal.members.imports.queries import organisations_above
-from portal.members.imports.reader.values import Finding, RowValues, number_kind, read_rows
+from portal.members.imports.reader.values import RowFinding, RowValues, number_kind, read_rows
 from portal.members.imports.rules import OWN, is_own_matter
 from portal.members.imports.workflow import IMPORT
 from portal.members.memberships.service import applications, memberships
@@ -104,12 +108,12 @@ def next_rows(row: MemberImport) -> Sequence[ImportRow]:
 def write_row(
     one: ImportRow,
     values: RowValues,
-    records: Records,
+    records: ExistingRecords,
     *,
     of: MemberImport,
     actor: Actor,
     now: datetime,
-) -> Sequence[Finding]:
+) -> Sequence[RowFinding]:
     """Write a row whole or not at all. Return what is wrong with it.
 
     It is planned afresh, and refused when it would do what nobody was shown; done already is fine.
@@ -118,21 +122,21 @@ def write_row(
     if plan.findings:
         return plan.findings
     if plan.steps and [to_json(step) for step in plan.steps] != one.steps:
-        return [Finding(field="", reason=MEANWHILE)]
+        return [RowFinding(field="", reason=MEANWHILE)]
     if is_own_matter(plan, actor=actor) or first_has_own_matter(plan, of, now=now):
-        return [Finding(field="", reason=OWN)]
+        return [RowFinding(field="", reason=OWN)]
     try:
         with db.session.begin_nested():
             apply_plan(plan, listed=of.defaults.get("listed", True), actor=actor, now=now)
     except Refused as refusal:
-        return [Finding(field=getattr(refusal, "field", ""), reason=refusal.reason)]
+        return [RowFinding(field=getattr(refusal, "field", ""), reason=refusal.reason)]
     except (IntegrityError, DataError, StaleDataError):
-        return [Finding(field="", reason=CLASH)]
+        return [RowFinding(field="", reason=CLASH)]
     update_records(plan)
     return ()
 
 
-def first_has_own_matter(plan: Plan, of: MemberImport, *, now: datetime) -> bool:
+def first_has_own_matter(plan: RowPlan, of: MemberImport, *, now: datetime) -> bool:
     """Tell whether a row begins a membership that is the own matter of the first of two."""
     if not plan.begins or of.first_confirmed_by_id is None:
         return False
@@ -140,7 +144,7 @@ def first_has_own_matter(plan: Plan, of: MemberImport, *, now: datetime) -> bool
     return is_own_matter(plan, actor=actor_of(first, now=now))
 
 
-def apply_plan(plan: Plan, *, listed: bool = True, actor: Actor, now: datetime) -> None:
+def apply_plan(plan: RowPlan, *, listed: bool = True, actor: Actor, now: datetime) -> None:
     """Carry out the plan of a row. No e-mail is sent."""
     memberships.require_membership_staff(actor=actor)
     organisation = plan.company and apply_organisation(
@@ -156,7 +160,7 @@ def apply_plan(plan: Plan, *, listed: bool = True, actor: Actor, now: datetime) 
 
 
 def apply_organisation(
-    plan: Plan, company: OrganisationRecord, *, listed: bool, actor: Actor, now: datetime
+    plan: RowPlan, company: OrganisationRecord, *, listed: bool, actor: Actor, now: datetime
 ) -> Organisation:
     """Register or change the organisation that a row speaks of."""
     if company.id is None:
@@ -264,7 +268,7 @@ def change_title(before: Affiliation, title: str, *, actor: Actor, now: datetime
 
 
 def apply_membership(
-    plan: Plan, organisation: Organisation, *, actor: Actor, now: datetime
+    plan: RowPlan, organisation: Organisation, *, actor: Actor, now: datetime
 ) -> None:
     """Start a membership or add to the one there is, and end it where it ended."""
     row = db.session.scalar(

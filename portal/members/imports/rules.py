@@ -3,7 +3,7 @@
 from datetime import datetime
 
 from portal.core.wording import N_, Sentence
-from portal.members.imports.plan.row_plan import Plan
+from portal.members.imports.plan.row_plan import RowPlan
 from portal.members.organisations.service.organisations import NAMES
 from portal.models import Actor, ImportVerdict, MemberImport
 
@@ -26,7 +26,7 @@ def cannot_write(row: MemberImport, *, now: datetime) -> Sentence | None:
     return None if rows_to_write(row) else NOTHING
 
 
-def is_own_matter(plan: Plan, *, actor: Actor) -> bool:
+def is_own_matter(plan: RowPlan, *, actor: Actor) -> bool:
     """Tell whether a row does for somebody's own good what no page lets them do."""
     id = plan.company.id if plan.company else None
     own_role = any(each.role and each.record.id == actor.id for each in plan.people)

@@ -17,7 +17,7 @@ from portal.members.accounts.service.accounts import issue_extra_token
 from portal.members.imports import mails, queries
 from portal.members.imports.audit_actions import ImportAction
 from portal.members.imports.plan.preview import store_preview
-from portal.members.imports.plan.row_plan import Plan
+from portal.members.imports.plan.row_plan import RowPlan
 from portal.members.imports.plan.rows import FIRST, plan_rows
 from portal.members.imports.policy import manages_import as may_import
 from portal.members.imports.reader.company_register import look_up, mark_of
@@ -185,7 +185,7 @@ def check_rows(list_id: UUID, round: int, *, now: datetime) -> None:
             row.defaults = row.defaults | {"own_rows": own_rows}
 
 
-def find_own_rows(plans: Sequence[Plan], *, now: datetime) -> Iterator[tuple[Actor, list[int]]]:
+def find_own_rows(plans: Sequence[RowPlan], *, now: datetime) -> Iterator[tuple[Actor, list[int]]]:
     """Yield the staff for whom some rows would be refused as their own matter, with those rows.
 
     Such rows keep their verdict: nobody knows yet who will confirm the list.
@@ -205,7 +205,7 @@ def is_checking(row: MemberImport, round: int) -> bool:
 def store_verdicts(
     list_id: UUID,
     round: int,
-    plans: Sequence[Plan],
+    plans: Sequence[RowPlan],
     *,
     start: int,
     silent: int,
@@ -234,14 +234,14 @@ def store_verdicts(
     return True
 
 
-def unconfirmed_names(plans: Sequence[Plan]) -> list[str]:
+def unconfirmed_names(plans: Sequence[RowPlan]) -> list[str]:
     """Name the organisations that staff have not checked, and that get a membership or people."""
     giving = (plan for plan in plans if plan.periods or any(each.role for each in plan.people))
     companies = {plan.company for plan in giving if plan.company and not plan.findings}
     return sorted(each.unconfirmed_name for each in companies if each.unconfirmed_name)
 
 
-def count_unrepresented(plans: Sequence[Plan]) -> int:
+def count_unrepresented(plans: Sequence[RowPlan]) -> int:
     """Count the members of a list for whom nobody could act once it is written."""
     companies = {plan.company for plan in plans if plan.company and not plan.findings}
     return sum(1 for each in companies if each.has_nobody)

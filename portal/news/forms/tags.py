@@ -11,7 +11,7 @@ from wtforms.validators import DataRequired
 from portal.core.alphabet import name_key
 from portal.models import Tag
 from portal.news.queries import tags as queries
-from portal.news.service.tags import Labels
+from portal.news.service.tags import TagNames
 from portal.platform import language
 from portal.web.forms.fields import MaxLength, TrimmedField
 from portal.web.forms.form import Form, VersionedForm
@@ -29,9 +29,9 @@ class NewTagForm(Form):
         _("Name in Norwegian"), validators=[DataRequired(_("Write the name in Norwegian.")), SHORT]
     )
 
-    def labels(self) -> Labels:
+    def labels(self) -> TagNames:
         """Return the submitted values."""
-        return Labels(label_en=self.label_en.data or "", label_nb=self.label_nb.data or "")
+        return TagNames(label_en=self.label_en.data or "", label_nb=self.label_nb.data or "")
 
 
 class TagForm(VersionedForm, NewTagForm):

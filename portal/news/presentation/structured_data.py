@@ -10,7 +10,7 @@ from sqlalchemy import Row
 from portal.models import Actor, Audience, Organisation, ResultRow
 from portal.news.presentation.feeds import Feed, FeedEntry, make_links_absolute, timestamp
 from portal.news.queries import stories as queries
-from portal.news.queries.stories import ALL, Subject
+from portal.news.queries.stories import ALL, StoryFilter
 from portal.platform import cluster
 from portal.platform.auth.who import request_time
 from portal.web.markdown import render
@@ -49,7 +49,7 @@ def entry(row: ResultRow, tags: Sequence[str]) -> FeedEntry:
     )
 
 
-def feed(subject: Subject, home: str, url: str, *, actor: Actor | None) -> Feed:
+def feed(subject: StoryFilter, home: str, url: str, *, actor: Actor | None) -> Feed:
     """Return the feed for a reader; its titles are in the cluster's language."""
     rows = queries.stories_of_feed(subject, actor=actor, now=request_time())
     name, language = publisher()

@@ -55,7 +55,7 @@ ALL, TAGGED, ABOUT = "all", "tagged", "about"
 
 
 @dataclass(frozen=True, kw_only=True)
-class Subject:
+class StoryFilter:
     """What a list or feed is about: everything, a tag or an organisation."""
 
     kind: str = ALL
@@ -83,7 +83,9 @@ class MovedStory:
     slug: str
 
 
-def readable_articles(subject: Subject, *, actor: Actor | None, now: datetime) -> Select[Article]:
+def readable_articles(
+    subject: StoryFilter, *, actor: Actor | None, now: datetime
+) -> Select[Article]:
     """Select the articles that are out and meant for a visitor, with the version that is live."""
     query = Article.visible_to(actor, moments(now=now)).where(Article.is_out(now=now))
     query = query.join(ArticleRevision, IS_LIVE)
@@ -98,7 +100,7 @@ def readable_articles(subject: Subject, *, actor: Actor | None, now: datetime) -
 
 
 def stories(
-    subject: Subject, mark: str | None, *, actor: Actor | None, now: datetime
+    subject: StoryFilter, mark: str | None, *, actor: Actor | None, now: datetime
 ) -> PageOfRows:
     """Return a page of the news that somebody may read, the newest first."""
     rows = readable_articles(subject, actor=actor, now=now).with_only_columns(*IN_LISTS)
@@ -106,7 +108,7 @@ def stories(
 
 
 def newest_stories(
-    subject: Subject, most: int, *, actor: Actor | None, now: datetime
+    subject: StoryFilter, most: int, *, actor: Actor | None, now: datetime
 ) -> Sequence[ResultRow]:
     """Return the newest of what somebody may read."""
     rows = readable_articles(subject, actor=actor, now=now).with_only_columns(*IN_LISTS)
@@ -114,7 +116,9 @@ def newest_stories(
     return db.session.execute(newest).all()
 
 
-def stories_of_feed(subject: Subject, *, actor: Actor | None, now: datetime) -> Sequence[ResultRow]:
+def stories_of_feed(
+    subject: StoryFilter, *, actor: Actor | None, now: datetime
+) -> Sequence[ResultRow]:
     """Return the stories of a feed, with their full text."""
     rows = readable_articles(subject, actor=actor, now=now).with_only_columns(*IN_STORIES)
     newest = rows.order_by(Article.published_at.desc(), Article.id.desc()).limit(IN_FEED)
@@ -128,7 +132,7 @@ def story(slug: str, *, actor: Actor | None) -> ResultRow | Teaser | MovedStory:
     """
     now = request_time()
     rows = (
-        readable_articles(Subject(), actor=actor, now=now)
+        readable_articles(StoryFilter(), actor=actor, now=now)
         .where(Article.slug == slug)
         .outerjoin(StoredFile, StoredFile.id == ArticleRevision.picture_id)
         .with_only_columns(*IN_STORIES, StoredFile.width, StoredFile.height)
@@ -170,17 +174,17 @@ def related_members(id: UUID, *, now: datetime) -> Sequence[Organisation]:
     return sorted(members, key=lambda member: (member.name_key, member.slug))
 
 
-def tag(key: str, *, actor: Actor | None) -> Subject:
+def tag(key: str, *, actor: Actor | None) -> StoryFilter:
     """Find a tag, also by what it was called before. Raises Missing otherwise."""
     row = db.session.scalar(select(Tag).where(Tag.key == key))
     if row is None:
         former = select(Tag).join(FormerTag, FormerTag.tag_id == Tag.id)
         row = require_found(db.session.scalar(former.where(FormerTag.key == key)))
     labels = {"label_en": row.label_en, "label_nb": row.label_nb}
-    return Subject(kind=TAGGED, id=row.id, key=row.key, **labels)
+    return StoryFilter(kind=TAGGED, id=row.id, key=row.key, **labels)
 
 
-def member(slug: str, *, actor: Actor | None) -> Subject:
+def member(slug: str, *, actor: Actor | None) -> StoryFilter:
     """Find a member that has a public page, also by one that was merged into it. Raises Missing."""
     at = moments(now=request_time())
     is_public = shown_to_all(at.today, at.grace_since)
@@ -189,7 +193,7 @@ def member(slug: str, *, actor: Actor | None) -> Subject:
     query = select(Organisation).where(Organisation.id == meant, *is_public)
     member = require_found(db.session.scalar(query))
     name = member.display_name
-    return Subject(kind=ABOUT, id=member.id, key=member.slug, label_en=name, label_nb=name)
+    return StoryFilter(kind=ABOUT, id=member.id, key=member.slug, label_en=name, label_nb=name)
 
 
 def addresses(*, now: datetime) -> Sequence[str]:
@@ -229,7 +233,7 @@ def may_see_picture(id: UUID, *, actor: Actor | None) -> bool:
         return False
     if actor and policy.editor(actor):
         return True
-    showing = readable_articles(Subject(), actor=actor, now=request_time()).with_only_columns(
+    showing = readable_articles(StoryFilter(), actor=actor, now=request_time()).with_only_columns(
         Article.id
     )
     showing = showing.where(ArticleRevision.picture_id == version.picture_id)

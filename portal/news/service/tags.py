@@ -38,14 +38,14 @@ ITSELF = Sentence(N_("Choose another tag than this one."))
 
 
 @dataclass(frozen=True, kw_only=True)
-class Labels:
+class TagNames:
     """What a tag is called."""
 
     label_en: str
     label_nb: str
 
 
-def add_tag(labels: Labels, *, actor: Actor, now: datetime) -> Tag:
+def add_tag(labels: TagNames, *, actor: Actor, now: datetime) -> Tag:
     """Add a tag, with an address made of its English name."""
     require_editor(actor=actor)
     require_new_name(labels)
@@ -58,7 +58,7 @@ def add_tag(labels: Labels, *, actor: Actor, now: datetime) -> Tag:
 
 
 def rename_tag(
-    tag: Tag, labels: Labels, *, version: int | None, actor: Actor, now: datetime
+    tag: Tag, labels: TagNames, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
     """Call a tag otherwise. Its address stays, so that links and feeds do."""
     require_editor(actor=actor)
@@ -117,7 +117,7 @@ def require_editor(*, actor: Actor) -> None:
         raise NotAllowed
 
 
-def require_new_name(labels: Labels, *, but: UUID | None = None) -> None:
+def require_new_name(labels: TagNames, *, but: UUID | None = None) -> None:
     """Require that no other tag is called so."""
     if there := queries.tag_called(labels.label_en, labels.label_nb, but=but):
         same = there.label_en.casefold() == labels.label_en.casefold()

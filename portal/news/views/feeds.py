@@ -10,7 +10,7 @@ from portal.news import policy
 from portal.news.presentation.feeds import TYPES, WRITERS, Feed
 from portal.news.presentation.structured_data import absolute_url, feed
 from portal.news.queries import feeds, stories
-from portal.news.queries.stories import Subject
+from portal.news.queries.stories import StoryFilter
 from portal.news.service import feeds as service
 from portal.news.views.blueprint import bp
 from portal.news.views.stories import EVERYTHING
@@ -26,7 +26,7 @@ def feed_response(content: Feed, kind: str) -> Response:
     return Response(WRITERS[kind](content), content_type=f"{TYPES[kind]}; charset=utf-8")
 
 
-def public_response(subject: Subject, home: str, kind: str) -> Response:
+def public_response(subject: StoryFilter, home: str, kind: str) -> Response:
     """Answer with a feed that is the same for everybody, in whatever language they read.
 
     Feed readers ask again by its mark or by its last change.
@@ -40,31 +40,31 @@ def public_response(subject: Subject, home: str, kind: str) -> Response:
     return response
 
 
-def whole_feed(kind: str, *, actor: Actor | None) -> tuple[Subject, str]:
+def whole_feed(kind: str, *, actor: Actor | None) -> tuple[StoryFilter, str]:
     """Find what the feed of all news is about."""
     return EVERYTHING, kind
 
 
 @bp.get(f"/feed.{KINDS}")
 @sees(on=whole_feed, public=True)
-def news_feed(subject_and_kind: tuple[Subject, str]) -> ResponseReturnValue:
+def news_feed(subject_and_kind: tuple[StoryFilter, str]) -> ResponseReturnValue:
     """Serve the feed of all public news."""
     return public_response(subject_and_kind[0], absolute_url("news.index"), subject_and_kind[1])
 
 
-def tag_of_feed(key: str, kind: str, *, actor: Actor | None) -> tuple[Subject, str]:
+def tag_of_feed(key: str, kind: str, *, actor: Actor | None) -> tuple[StoryFilter, str]:
     """Find the tag that a feed is about."""
     return stories.tag(key, actor=actor), kind
 
 
-def member_of_feed(slug: str, kind: str, *, actor: Actor | None) -> tuple[Subject, str]:
+def member_of_feed(slug: str, kind: str, *, actor: Actor | None) -> tuple[StoryFilter, str]:
     """Find the member that a feed is about."""
     return stories.member(slug, actor=actor), kind
 
 
 @bp.get(f"/tags/<key>/feed.{KINDS}")
 @sees(on=tag_of_feed, public=True)
-def tag_feed(subject_and_kind: tuple[Subject, str]) -> ResponseReturnValue:
+def tag_feed(subject_and_kind: tuple[StoryFilter, str]) -> ResponseReturnValue:
     """Serve the feed of the public news with a tag."""
     subject, kind = subject_and_kind
     return public_response(subject, absolute_url("news.tag", key=subject.key), kind)
@@ -72,7 +72,7 @@ def tag_feed(subject_and_kind: tuple[Subject, str]) -> ResponseReturnValue:
 
 @bp.get(f"/members/<slug>/feed.{KINDS}")
 @sees(on=member_of_feed, public=True)
-def member_feed(subject_and_kind: tuple[Subject, str]) -> ResponseReturnValue:
+def member_feed(subject_and_kind: tuple[StoryFilter, str]) -> ResponseReturnValue:
     """Serve the feed of the public news about a member."""
     subject, kind = subject_and_kind
     return public_response(subject, absolute_url("news.member", slug=subject.key), kind)

@@ -7,14 +7,14 @@ from portal.models import ResultRow
 from portal.news import policy
 from portal.news.presentation.structured_data import as_schema
 from portal.news.queries import stories as queries
-from portal.news.queries.stories import ALL, MovedStory, Subject, Teaser
+from portal.news.queries.stories import ALL, MovedStory, StoryFilter, Teaser
 from portal.news.views.blueprint import bp
 from portal.web.access import everyone, find_actor_if_known, request_time, sees
 
-EVERYTHING = Subject()
+EVERYTHING = StoryFilter()
 
 
-def render_list(subject: Subject, endpoint: str, **place: object) -> ResponseReturnValue:
+def render_list(subject: StoryFilter, endpoint: str, **place: object) -> ResponseReturnValue:
     """Show a page of stories about something."""
     actor = find_actor_if_known()
     return render_template(
@@ -38,7 +38,7 @@ def index() -> ResponseReturnValue:
 
 @bp.get("/tags/<key>")
 @sees(on=queries.tag, public=True)
-def tag(subject: Subject) -> ResponseReturnValue:
+def tag(subject: StoryFilter) -> ResponseReturnValue:
     """List the news that has a tag; one that became a part of another leads there."""
     if (request.view_args or {})["key"] != subject.key:
         return redirect(url_for(".tag", key=subject.key), code=301)
@@ -47,7 +47,7 @@ def tag(subject: Subject) -> ResponseReturnValue:
 
 @bp.get("/members/<slug>")
 @sees(on=queries.member, public=True)
-def member(subject: Subject) -> ResponseReturnValue:
+def member(subject: StoryFilter) -> ResponseReturnValue:
     """List the news that is about a member; one that was merged into another leads there."""
     if (request.view_args or {})["slug"] != subject.key:
         return redirect(url_for(".member", slug=subject.key), code=301)

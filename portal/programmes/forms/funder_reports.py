@@ -7,7 +7,7 @@ from flask_babel import lazy_gettext as _
 from wtforms import BooleanField
 from wtforms.validators import InputRequired, NumberRange
 
-from portal.aid.forms import Sum, not_in_future
+from portal.aid.forms import AmountField, not_in_future
 from portal.core.wording import N_, Sentence
 from portal.models import BudgetLine, Programme
 from portal.platform import language
@@ -62,7 +62,7 @@ class BudgetForm(Form):
             NumberRange(min=2000, max=2199, message=_("Write a year from 2000 to 2199.")),
         ],
     )
-    amount = Sum(_("How much, in kroner?"), [InputRequired(_("Write an amount."))])
+    amount = AmountField(_("How much, in kroner?"), [InputRequired(_("Write an amount."))])
 
 
 class NewBudgetLineForm(BudgetForm):
@@ -76,10 +76,10 @@ class NewBudgetLineForm(BudgetForm):
         return cls(data={"year": today(now=request_time()).year})
 
 
-class PaidSum(Sum):
+class PaidSum(AmountField):
     """An amount that was paid; below zero, what came back."""
 
-    least = -Sum.most
+    least = -AmountField.most
 
 
 class BudgetLineForm(VersionedForm, BudgetForm):

@@ -24,7 +24,7 @@ from portal.programmes.rules.mentor_sessions import (
     agreed_points,
     is_confirmed,
 )
-from portal.programmes.service.mentor_reports import Notes, fingerprint, reports_fingerprint
+from portal.programmes.service.mentor_reports import SessionNotes, fingerprint, reports_fingerprint
 from portal.programmes.service.mentor_sessions import Appointment
 from portal.web.forms.choices import as_id
 from portal.web.forms.fields import DayField, InRange, Label, MaxLength, Prose, TrimmedField
@@ -276,9 +276,9 @@ class ReportForm(Form):
         chosen = self.outcome.data
         return None if chosen == HELD else SessionSide.of(chosen)
 
-    def session_notes(self) -> Notes:
+    def session_notes(self) -> SessionNotes:
         """Return what was written."""
-        return Notes(
+        return SessionNotes(
             notes=self.notes.data or "",
             agreed=self.agreed.data or "" if "agreed" in self else "",
             staff_notes=self.staff_notes.data or "",

@@ -20,7 +20,7 @@ from portal.programmes.queries.mentor_matches import candidates
 from portal.programmes.queries.reviews import trades
 from portal.programmes.rules.mentors import Candidate, propose_mentors
 from portal.programmes.service.mentor_sessions import LATE
-from portal.programmes.service.mentorings import Terms
+from portal.programmes.service.mentorings import MentoringTerms
 from portal.programmes.service.mentors import Absence, MentorProfile, profile_values
 from portal.web.forms.choices import as_id, distinct_names
 from portal.web.forms.fields import DayField, FormKey, InRange, MaxLength, Prose, TrimmedField
@@ -165,9 +165,11 @@ class TermsFields(Form):
     )
     beyond = BooleanField(_("The mentor gives more hours than are free. We have talked about it."))
 
-    def terms(self) -> Terms:
+    def terms(self) -> MentoringTerms:
         """Return what was agreed."""
-        return Terms(goal=self.goal.data or "", hours=self.hours.data or 0, beyond=self.beyond.data)
+        return MentoringTerms(
+            goal=self.goal.data or "", hours=self.hours.data or 0, beyond=self.beyond.data
+        )
 
 
 class MatchForm(TermsFields):

@@ -26,8 +26,8 @@ from portal.platform.versions import short_hash
 from portal.programmes.queries.reviews import ties_named, trades
 from portal.programmes.rules.reviews import revision_to_read
 from portal.programmes.service.conflicts import ConflictDetails
-from portal.programmes.service.reviewers import Commitment
-from portal.programmes.service.reviews import Opinion, ScoreInput, find_missing, saved_answers
+from portal.programmes.service.reviewers import ReviewerCapacity
+from portal.programmes.service.reviews import ReviewAnswers, ScoreInput, find_missing, saved_answers
 from portal.web.forms.choices import as_id
 from portal.web.forms.fields import InRange, MaxLength, Prose, TrimmedField, WholeField
 from portal.web.forms.form import BlankForm, Form, SeenFingerprint, VersionedForm
@@ -107,9 +107,9 @@ class AcceptForm(Form):
         if any(len(name) > LONGEST_NAME for name in names):
             raise ValidationError(gettext("Write each company on a line of its own."))
 
-    def commitment(self) -> Commitment:
+    def commitment(self) -> ReviewerCapacity:
         """Return what was promised."""
-        return Commitment(
+        return ReviewerCapacity(
             capacity=self.capacity.data or 0,
             trades=tuple(self.trades.data or ()),
             ties=self.companies_named(),
@@ -192,7 +192,7 @@ class ReviewForm(VersionedForm, Form):
             self[name].errors = [translate_sentence(reason)]
             self.accepted = False
 
-    def opinion(self) -> Opinion:
+    def opinion(self) -> ReviewAnswers:
         """Return what was given."""
         scores = {}
         for criterion in self.criteria:
@@ -202,7 +202,9 @@ class ReviewForm(VersionedForm, Form):
                 cannot_judge=value == "none",
                 comment=self[f"comment_{criterion.id.hex}"].data or "",
             )
-        return Opinion(scores=scores, note=self.note.data or "", feedback=self.feedback.data or "")
+        return ReviewAnswers(
+            scores=scores, note=self.note.data or "", feedback=self.feedback.data or ""
+        )
 
 
 def fields_of(criterion: RubricCriterion) -> dict[str, Field]:

@@ -9,7 +9,7 @@ from portal.core.wording import N_, Bilingual, Sentence
 from portal.models import Actor, Organisation, ResultRow
 from portal.platform import language
 from portal.programmes import policy
-from portal.programmes.queries.cohort_companies import Cause, causes_of_manager
+from portal.programmes.queries.cohort_companies import NeedSummary, causes_of_manager
 from portal.programmes.queries.cohorts import places_of
 from portal.programmes.rules.cohort_needs import Need
 from portal.web import panels
@@ -69,7 +69,7 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterable[DeskItem]:
     return [cause_line(cause) for cause in causes_of_manager(CAUSES, actor=actor, now=now)]
 
 
-def cause_line(cause: Cause) -> DeskItem:
+def cause_line(cause: NeedSummary) -> DeskItem:
     """Return the line about one cause in one cohort."""
     one, several, to_do = CAUSES[cause.need]
     values = {"company": cause.company, "number": cause.number, "cohort": cause.cohort}

@@ -219,7 +219,7 @@ def sentence_values(row: ResultRow) -> dict[str, object]:
 
 
 @dataclass(frozen=True)
-class Point:
+class ChartMonth:
     """One month of the chart."""
 
     label: str
@@ -249,11 +249,11 @@ def last_months(*, now: datetime) -> Sequence[date]:
     return months[::-1]
 
 
-def per_month(moments: Iterable[datetime], months: Sequence[date]) -> Sequence[Point]:
+def per_month(moments: Iterable[datetime], months: Sequence[date]) -> Sequence[ChartMonth]:
     """Count moments by month, as the cluster's calendar has it."""
     zone, locale = ZoneInfo(language.zone()), language.LOCALES[language.current()]
     firsts = [moment.astimezone(zone).date().replace(day=1) for moment in moments]
     return [
-        Point(format_date(month, "LLL", locale=locale).rstrip("."), firsts.count(month))
+        ChartMonth(format_date(month, "LLL", locale=locale).rstrip("."), firsts.count(month))
         for month in months
     ]

@@ -9,7 +9,7 @@ from portal.core.wording import N_, Sentence
 from portal.models import Figure, FigureMoment, FigureUnit
 from portal.platform import language, money
 from portal.platform.language import translate, translate_sentence
-from portal.programmes.rules.portfolio import Change
+from portal.programmes.rules.portfolio import FigureChange
 from portal.programmes.rules.register_figures import EMPLOYEES, source_in_words
 
 #: What a time is called by which companies are compared.
@@ -75,7 +75,7 @@ def count_companies(counted: int, asked: int) -> str:
     return translate(OF_ONE if asked == 1 else OF_MANY, counted=counted, asked=asked)
 
 
-def describe_change(figure: Figure, change: Change) -> str:
+def describe_change(figure: Figure, change: FigureChange) -> str:
     """Say what came of a figure from the start to now: “2 of 3 companies: 5 → 5 jobs”."""
     if not change.counted:
         no_sum = NOT_LAST_TIME if change.companies else NOBODY
@@ -92,7 +92,7 @@ def describe_change(figure: Figure, change: Change) -> str:
     return translate_sentence(Sentence(words, values | {"before": before}))
 
 
-def describe_missing(change: Change) -> str:
+def describe_missing(change: FigureChange) -> str:
     """Say which companies closed, and which are in neither sum."""
     notes = [(text, getattr(change, name)) for name, text in NOTES]
     return ", ".join(translate(text, number=number) for text, number in notes if number)

@@ -114,7 +114,7 @@ class Questionnaire:
         return {number: questions for number, questions in pages.items() if questions}
 
     @cached_property
-    def changes(self) -> Sequence[rules.Change]:
+    def changes(self) -> Sequence[rules.AnswerChange]:
         """What was changed since it was sent, and is not sent yet."""
         return rules.changes(self.questions, self.sent.answers, self.to_send) if self.sent else ()
 

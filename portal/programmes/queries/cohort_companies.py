@@ -156,7 +156,7 @@ def select_chosen(
 
 
 @dataclass(frozen=True, kw_only=True)
-class Cause:
+class NeedSummary:
     """How many companies of a cohort have one need, since when, and the name of the first."""
 
     need: Need
@@ -167,7 +167,9 @@ class Cause:
     since: date
 
 
-def causes_of_manager(needs: Collection[Need], *, actor: Actor, now: datetime) -> Sequence[Cause]:
+def causes_of_manager(
+    needs: Collection[Need], *, actor: Actor, now: datetime
+) -> Sequence[NeedSummary]:
     """Return what the companies of running cohorts need that are up to somebody: one statement."""
     days = needed_since(actor=actor, now=now)
     companies = (
@@ -194,12 +196,12 @@ def causes_of_manager(needs: Collection[Need], *, actor: Actor, now: datetime) -
     ]
 
 
-def causes(row: ResultRow, needs: Collection[Need]) -> Iterator[Cause]:
+def causes(row: ResultRow, needs: Collection[Need]) -> Iterator[NeedSummary]:
     """Yield what companies of one cohort need: three columns of a row are about each need."""
     for place, need in enumerate(needs):
         number, company, since = row[3 * place + 3 : 3 * place + 6]
         if number:
-            yield Cause(
+            yield NeedSummary(
                 need=need, cohort_id=row.cohort_id, cohort=Bilingual.of(row, "name"),
                 number=number, company=company, since=since,
             )  # fmt: skip

@@ -31,7 +31,7 @@ Comments = Mapping[RubricCriterion, Sequence[str]]
 
 
 @dataclass(frozen=True, kw_only=True)
-class Basis:
+class DecisionBasis:
     """What whoever approves a decision should know of the reviews behind it."""
 
     reviews: int
@@ -40,7 +40,9 @@ class Basis:
     comments: Comments
 
 
-def basis_of(decisions: Sequence[ApplicationDecision], *, as_of: datetime) -> Mapping[UUID, Basis]:
+def basis_of(
+    decisions: Sequence[ApplicationDecision], *, as_of: datetime
+) -> Mapping[UUID, DecisionBasis]:
     """Return the basis of decisions by application; one that is in no stage has none."""
     handed_in = select(Review.id).where(
         Review.application_id == Application.id,
@@ -59,7 +61,9 @@ def basis_of(decisions: Sequence[ApplicationDecision], *, as_of: datetime) -> Ma
     final = [each.application_id for each in decisions if each.outcome is not Outcome.ADVANCE]
     comments = shared_comments(final, before=as_of)
     return {
-        id: Basis(reviews=reviews, wanted=wanted, open_tie=open_tie, comments=comments.get(id, {}))
+        id: DecisionBasis(
+            reviews=reviews, wanted=wanted, open_tie=open_tie, comments=comments.get(id, {})
+        )
         for id, reviews, wanted, open_tie in db.session.execute(statement)
     }
 

@@ -112,7 +112,7 @@ def mentor_of_person(person: Person) -> Mentor | None:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Load:
+class MentorLoad:
     """How busy a mentor is: companies, hours agreed a month, and what was held lately.
 
     `used` was confirmed by both sides, `unconfirmed` by one alone; both in minutes.
@@ -124,12 +124,12 @@ class Load:
     unconfirmed: int = 0
 
 
-def loads(*, now: datetime, mentor: Mentor | None = None) -> Mapping[UUID, Load]:
+def loads(*, now: datetime, mentor: Mentor | None = None) -> Mapping[UUID, MentorLoad]:
     """Return how busy every mentor is, or one of them: two statements."""
     agreed = commitments(mentor)
     minutes = held_minutes(now=now, mentor=mentor)
-    return defaultdict(Load) | {
-        id: Load(
+    return defaultdict(MentorLoad) | {
+        id: MentorLoad(
             companies=len({each.organisation_id for each in agreed[id]}),
             agreed=sum((each.monthly for each in agreed[id]), Fraction(0)),
             used=minutes.get((id, True), 0),

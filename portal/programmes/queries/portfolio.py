@@ -39,8 +39,8 @@ from portal.programmes.queries.portfolio_scope import (
     valid_or_null,
 )
 from portal.programmes.rules.portfolio import (
-    Change,
     FigureAnswer,
+    FigureChange,
     Totals,
     add_up,
     compare_start_and_now,
@@ -59,7 +59,7 @@ ASKED_UNTIL = N_("%(name)s (asked until %(day)s)")
 AS_NAMED = "%(name)s"
 
 
-class Time(NamedTuple):
+class ReportingTime(NamedTuple):
     """When companies are asked, counted from their first day or their last."""
 
     moment: FigureMoment
@@ -73,8 +73,8 @@ class ReportingTimes:
     `latest` is the last time about which somebody answered, else the first.
     """
 
-    in_order: Sequence[Time]
-    latest: Time | None
+    in_order: Sequence[ReportingTime]
+    latest: ReportingTime | None
     unread: int
 
 
@@ -83,8 +83,8 @@ class ChangeRow:
     """A figure from the start to now, of participants and of applicants who were turned down."""
 
     figure: Figure
-    change: Change
-    turned_down: Change
+    change: FigureChange
+    turned_down: FigureChange
 
 
 def distinct_name(figure: Figure, among: Sequence[Figure]) -> Sentence:
@@ -137,7 +137,9 @@ def request_times(scope: Scope, *, actor: Actor) -> ReportingTimes:
         .limit(MOST_TIMES)
     )
     rows = db.session.execute(statement).all()
-    days = {Time(row.moment, row.months): row.day or date.min for row in rows if row.counting}
+    days = {
+        ReportingTime(row.moment, row.months): row.day or date.min for row in rows if row.counting
+    }
     in_order = sorted(days, key=lambda time: (ORDER.index(time.moment), time.months))
     latest = max(in_order, key=lambda time: days[time], default=None)
     return ReportingTimes(in_order, latest, sum(row.unread for row in rows))
@@ -188,7 +190,7 @@ def unread_answers(scope: Scope, *, most: int, actor: Actor) -> Sequence[ResultR
     return db.session.execute(with_times.limit(most)).all()
 
 
-def requests_at(scope: Scope, time: Time, *, actor: Actor) -> Sequence[ResultRow]:
+def requests_at(scope: Scope, time: ReportingTime, *, actor: Actor) -> Sequence[ResultRow]:
     """Return the requests of a time, those without an answer first, then by name.
 
     Of a company that was in several cohorts the newest counts.
@@ -242,7 +244,7 @@ def all_requests(scope: Scope, *, actor: Actor) -> Sequence[ResultRow]:
     return rows
 
 
-class Value(NamedTuple):
+class CurrentValue(NamedTuple):
     """The current value of a figure in a request, its source, and the value unless it is void."""
 
     hundredths: int | None
@@ -250,7 +252,7 @@ class Value(NamedTuple):
     valid: int | None
 
 
-def all_values(scope: Scope) -> Mapping[tuple[UUID, str], Value]:
+def all_values(scope: Scope) -> Mapping[tuple[UUID, str], CurrentValue]:
     """Return the current values of all requests, by request and key of the figure."""
     statement = (
         select(
@@ -266,4 +268,4 @@ def all_values(scope: Scope) -> Mapping[tuple[UUID, str], Value]:
         .order_by(FigureValue.number)
     )
     rows = db.session.execute(statement)
-    return {(id, key): Value(value, source, valid) for id, key, value, source, valid in rows}
+    return {(id, key): CurrentValue(value, source, valid) for id, key, value, source, valid in rows}

@@ -27,16 +27,16 @@ from portal.programmes.queries.portfolio_changes import (
     start_and_now,
 )
 from portal.programmes.queries.portfolio_scope import is_of_participant
-from portal.programmes.queries.report_sections import Period
+from portal.programmes.queries.report_sections import ReportPeriod
 from portal.programmes.rules.funder_reports import ReportNumber, ReportSection
-from portal.programmes.rules.portfolio import Change, compare_start_and_now
+from portal.programmes.rules.portfolio import FigureChange, compare_start_and_now
 
 #: The worker reads with the rights of the programme staff who ordered the report.
 TEAM = Actor(id=PORTAL.id, name="", staff=frozenset({StaffRole.PROGRAMMES}))
 UNITS = {FigureUnit.MONEY: "kroner", FigureUnit.PERCENT: "percent"}
 
 
-def figures(programme: Programme, period: Period) -> ReportSection:
+def figures(programme: Programme, period: ReportPeriod) -> ReportSection:
     """Return each figure from the start to now, over the companies that answered both times."""
     companies, requested = participants(programme), requested_figures(programme)
     changes = changes_by_company(programme, requested, period)
@@ -57,13 +57,17 @@ def figures(programme: Programme, period: Period) -> ReportSection:
     )
 
 
-def start_of(change: Change) -> float | str:
+def start_of(change: FigureChange) -> float | str:
     """Return the start of a figure for its list: one that adds up has none."""
     return "" if change.before is None else change.before / 100
 
 
 def report_number(
-    figure: Figure, changes: Mapping[UUID, Change], *, companies: int, among: Sequence[Figure] = ()
+    figure: Figure,
+    changes: Mapping[UUID, FigureChange],
+    *,
+    companies: int,
+    among: Sequence[Figure] = (),
 ) -> ReportNumber:
     """Add up the changes that count of so many companies; per cents are averaged."""
     share = len(changes) if figure.is_share and changes else 1
@@ -97,8 +101,8 @@ def participants(programme: Programme) -> Mapping[UUID, Row[UUID, str, UUID | No
 
 
 def changes_by_company(
-    programme: Programme, requested: Sequence[Figure], period: Period
-) -> Mapping[str, Mapping[UUID, Change]]:
+    programme: Programme, requested: Sequence[Figure], period: ReportPeriod
+) -> Mapping[str, Mapping[UUID, FigureChange]]:
     """Compare the start with the last day of a report, by key of the figure and company."""
     by_key = {figure.key: figure for figure in requested}
     today = min(period.to_on, period.today)  # who still has time to answer is not silent
@@ -106,7 +110,7 @@ def changes_by_company(
         programme, requested, today=today, until=period.to_on, actor=TEAM
     )
     rows = db.session.execute(statement.add_columns(First.organisation_id))
-    changes: dict[str, dict[UUID, Change]] = defaultdict(dict)
+    changes: dict[str, dict[UUID, FigureChange]] = defaultdict(dict)
     for key, turned_down, *columns, company in rows:
         if not turned_down:
             figure, answers = by_key[key], [start_and_now(columns)]

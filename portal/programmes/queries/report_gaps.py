@@ -6,10 +6,10 @@ from portal.aid.queries.accounts import has_no_aid
 from portal.extensions import db
 from portal.models import Cohort, Participation, Programme
 from portal.platform import cluster
-from portal.programmes.queries.report_sections import Period, cohort_places
+from portal.programmes.queries.report_sections import ReportPeriod, cohort_places
 
 
-def count_places_without_aid(programme: Programme, period: Period) -> int:
+def count_places_without_aid(programme: Programme, period: ReportPeriod) -> int:
     """Count the places that began in a time, and of which nobody entered their worth.
 
     The aid of an earlier place belongs to the report of its own time.
@@ -20,7 +20,7 @@ def count_places_without_aid(programme: Programme, period: Period) -> int:
     return len(began.intersection(unknown))
 
 
-def has_unrecorded_days(programme: Programme, period: Period) -> bool:
+def has_unrecorded_days(programme: Programme, period: ReportPeriod) -> bool:
     """Tell whether a cohort ran in a time before it was entered here."""
     entered_on = cluster.day_of(Cohort.created_at)
     statement = select(Cohort.id).where(
@@ -31,7 +31,7 @@ def has_unrecorded_days(programme: Programme, period: Period) -> bool:
     return db.session.scalar(statement.limit(1)) is not None
 
 
-def has_uncompleted_cohort(programme: Programme, period: Period) -> bool:
+def has_uncompleted_cohort(programme: Programme, period: ReportPeriod) -> bool:
     """Tell whether a cohort was over in a time, and some of its companies have no last day yet."""
     statement = select(Cohort.id).where(
         Cohort.id.in_(

@@ -78,7 +78,7 @@ ENDINGS = (
 
 
 @dataclass(frozen=True)
-class Period:
+class ReportPeriod:
     """The time that a report is about, both days included, as it looks `today`."""
 
     from_on: date
@@ -99,7 +99,7 @@ def write_day(moment: datetime) -> str:
     return language.day_of(moment, language.zone()).isoformat()
 
 
-def selection(programme: Programme, period: Period) -> ReportSection:
+def selection(programme: Programme, period: ReportPeriod) -> ReportSection:
     """Return the applications that were sent, and what became of them."""
     first, after = period.instants
     # Whoever leaves a cohort by withdrawing the application had accepted a place all the same.
@@ -133,7 +133,7 @@ def ids_of(rows: Rows) -> Sequence[str]:
     return [str(row.id) for row in rows]
 
 
-def companies(programme: Programme, period: Period) -> ReportSection:
+def companies(programme: Programme, period: ReportPeriod) -> ReportSection:
     """Return the companies that took part, and how they stand: a line for each of their places."""
     participations = cohort_places(programme, period)
     over = [row for row in participations if row.left_on and row.left_on <= period.to_on]
@@ -194,7 +194,7 @@ def count_endings(over: Rows) -> Sequence[ReportNumber]:
     return numbers
 
 
-def cohort_places(programme: Programme, period: Period) -> Rows:
+def cohort_places(programme: Programme, period: ReportPeriod) -> Rows:
     """Return the places that companies had in a time, by the name of the company."""
     first_day = first_day_in_cohort()
     # A place that is ended late gets its cohort's last day.
@@ -224,7 +224,7 @@ def count_companies(places: Rows) -> int:
     return len({row.merged_into_id or row.organisation_id for row in places})
 
 
-def hours(programme: Programme, period: Period) -> ReportSection:
+def hours(programme: Programme, period: ReportPeriod) -> ReportSection:
     """Return the hours with mentors that were held; what one side alone confirmed stands apart."""
     first, after = period.instants
     sessions = db.session.execute(
@@ -289,7 +289,7 @@ def never_comes_due(today: date) -> ColumnElement[bool]:
     )
 
 
-def milestones(programme: Programme, period: Period) -> ReportSection:
+def milestones(programme: Programme, period: ReportPeriod) -> ReportSection:
     """Return the milestones whose day was in the period; those still to come stand apart."""
     all_milestones = db.session.execute(
         select(
@@ -337,7 +337,7 @@ def came_with_a_place(programme: Programme) -> ColumnElement[bool]:
     return and_(AidEntry.about_type == Participation.__tablename__, AidEntry.about_id.in_(places))
 
 
-def aid(programme: Programme, period: Period) -> ReportSection:
+def aid(programme: Programme, period: ReportPeriod) -> ReportSection:
     """Return the aid that companies were given with their places, less what was taken back."""
     lines = (
         select(
@@ -375,7 +375,7 @@ def aid(programme: Programme, period: Period) -> ReportSection:
     return ReportSection(key="aid", numbers=numbers, columns=columns, rows=rows, records=accounts)
 
 
-def money(programme: Programme, period: Period) -> ReportSection:
+def money(programme: Programme, period: ReportPeriod) -> ReportSection:
     """Return what was paid in the period, also from other years' lines, and its years' budget.
 
     A sum that nobody entered is None, not 0.
@@ -413,7 +413,7 @@ def money(programme: Programme, period: Period) -> ReportSection:
     )
 
 
-def answers(programme: Programme, period: Period) -> ReportSection:
+def answers(programme: Programme, period: ReportPeriod) -> ReportSection:
     """Return who was asked for figures in the period, and who answered or is overdue."""
     so_far = replace(period, to_on=period.today - timedelta(days=1))
     requests = db.session.execute(
@@ -437,7 +437,7 @@ def answers(programme: Programme, period: Period) -> ReportSection:
     )
 
 
-def was_first_due_in(period: Period) -> ColumnElement[bool]:
+def was_first_due_in(period: ReportPeriod) -> ColumnElement[bool]:
     """Select requests by the day that they had at first: more time does not move them."""
     days = period.from_on - ANSWER_WITHIN, period.to_on - ANSWER_WITHIN
     since, until = replace(period, from_on=days[0], to_on=days[1]).instants
@@ -489,6 +489,6 @@ def purpose_in_both(row: ResultRow) -> str | Mapping[str, str]:
 
 
 #: In the order in which a report tells them.
-SECTIONS: Sequence[Callable[[Programme, Period], ReportSection]] = (
+SECTIONS: Sequence[Callable[[Programme, ReportPeriod], ReportSection]] = (
     selection, companies, hours, milestones, aid, money, answers,
 )  # fmt: skip

@@ -32,7 +32,7 @@ class Comparison:
 
     before: ApplicationRevision
     after: ApplicationRevision
-    changes: Sequence[rules.Change]
+    changes: Sequence[rules.AnswerChange]
     files: Mapping[str, StoredFile]
 
 

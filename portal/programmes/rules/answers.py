@@ -190,7 +190,7 @@ def progress(questions: Iterable[Question], values: Mapping[str, Any]) -> Progre
 
 
 @dataclass(frozen=True, kw_only=True)
-class Change:
+class AnswerChange:
     """An answer that is another than before. `pieces` compares texts, word by word."""
 
     question: Question
@@ -210,10 +210,12 @@ class Change:
 
 def changes(
     questions: Iterable[Question], before: Mapping[str, object], after: Mapping[str, object]
-) -> Sequence[Change]:
+) -> Sequence[AnswerChange]:
     """Return the answers that are not what they were, in the order of their questions."""
     both = [(each, before.get(each.key), after.get(each.key)) for each in questions]
-    return [Change(question=each, before=old, after=new) for each, old, new in both if old != new]
+    return [
+        AnswerChange(question=each, before=old, after=new) for each, old, new in both if old != new
+    ]
 
 
 def not_answerable(application: Application, *, now: datetime) -> Sentence | None:

@@ -40,7 +40,7 @@ class ReviewsNeeded:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Proposal:
+class AssignmentProposal:
     """Who is to read what, and for which applications how many reviewers are missing."""
 
     pairs: Sequence[tuple[UUID, UUID]]
@@ -70,7 +70,7 @@ class Slot:
 
 
 @dataclass
-class Plan:
+class AssignmentPlan:
     """What is planned so far. `stuck` are slots that cannot make room for any other."""
 
     readers: Sequence[Reader]
@@ -159,14 +159,16 @@ class Plan:
             slot, reader = before[slot]
 
 
-def propose_assignment(readers: Sequence[Reader], needs: Sequence[ReviewsNeeded]) -> Proposal:
+def propose_assignment(
+    readers: Sequence[Reader], needs: Sequence[ReviewsNeeded]
+) -> AssignmentProposal:
     """Plan who reads what. The same readers and needs give the same plan.
 
     A review from the trade comes first, and gives way where it would cost another its review.
     """
     # Who may read nothing would have the least load for ever, and every search would look for them.
     free = [each for each in readers if any(each.id not in need.barred for need in needs)]
-    plan = Plan(readers=free)
+    plan = AssignmentPlan(readers=free)
     for need in needs:
         for _number in range(min(need.from_trade, need.wanted)):
             plan.fill(Slot(need=need, from_trade=True))
@@ -175,14 +177,14 @@ def propose_assignment(readers: Sequence[Reader], needs: Sequence[ReviewsNeeded]
     if minds_any_trade:
         plan.minds_trades, plan.stuck = False, set()
         empty = [slot for slot in empty if not plan.fill(slot)]
-    return Proposal(
+    return AssignmentProposal(
         pairs=sorted((slot.need.id, reader.id) for slot, reader in plan.reader_of.items()),
         short=Counter(sorted(slot.need.id for slot in empty)),
         short_from_trade=lacking_from_trade(plan, needs),
     )
 
 
-def open_slots(plan: Plan, needs: Sequence[ReviewsNeeded]) -> Iterator[Slot]:
+def open_slots(plan: AssignmentPlan, needs: Sequence[ReviewsNeeded]) -> Iterator[Slot]:
     """Go through the reviews that are not planned, in rounds: who lacks most gets one first."""
     planned = Counter(slot.need.id for slot in plan.reader_of)
     for lack in range(max((need.wanted for need in needs), default=0), 0, -1):
@@ -191,7 +193,7 @@ def open_slots(plan: Plan, needs: Sequence[ReviewsNeeded]) -> Iterator[Slot]:
                 yield Slot(need=need, from_trade=False)
 
 
-def lacking_from_trade(plan: Plan, needs: Sequence[ReviewsNeeded]) -> Mapping[UUID, int]:
+def lacking_from_trade(plan: AssignmentPlan, needs: Sequence[ReviewsNeeded]) -> Mapping[UUID, int]:
     """Return how many reviews from its trade each application lacks, if any."""
     wanted = Counter({need.id: min(need.from_trade, need.wanted) for need in needs})
     planned = Counter(

@@ -30,7 +30,7 @@ StartAndNow = tuple[FigureAnswer, FigureAnswer]
 
 
 @dataclass(frozen=True, kw_only=True)
-class Change:
+class FigureChange:
     """A figure from the start to now, over the companies that answered both times.
 
     `companies` were asked both times. Those that `closed` count as 0; those that were `sold`,
@@ -71,7 +71,7 @@ def shows_development(first: FigureAnswer, last: FigureAnswer) -> bool:
 
 def compare_start_and_now(
     companies: Sequence[StartAndNow], total: FigureTotal, *, is_share: bool = False
-) -> Change:
+) -> FigureChange:
     """Compare the first answers of companies with their last. One that closed has no share."""
     adds_up = total is FigureTotal.SUM
     sums, missing, closed, incomparable = [], [], 0, 0
@@ -90,7 +90,7 @@ def compare_start_and_now(
                 incomparable += 1
         elif not is_closed:  # which is noted already
             missing.append(last.fate if now is None else None)
-    return Change(
+    return FigureChange(
         companies=len(companies),
         counted=len(sums),
         before=None if adds_up else sum(before for before, _now in sums),

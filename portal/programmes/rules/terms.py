@@ -12,7 +12,7 @@ AT_LEAST, AT_MOST = N_("At least %(number)s."), N_("At most %(number)s.")
 
 
 @dataclass(frozen=True)
-class Verdict:
+class EligibilityResult:
     """One term, and why a company does not meet it, if so."""
 
     criterion: Criterion
@@ -36,10 +36,12 @@ def outside_limits(criterion: Criterion, values: Mapping[Measure, int]) -> Sente
     return None
 
 
-def verdicts(criteria: Sequence[Criterion], values: Mapping[Measure, int]) -> Sequence[Verdict]:
+def verdicts(
+    criteria: Sequence[Criterion], values: Mapping[Measure, int]
+) -> Sequence[EligibilityResult]:
     """Check every term about which something is known."""
     checkable = [each for each in criteria if each.measure in values]
-    return [Verdict(each, outside_limits(each, values)) for each in checkable]
+    return [EligibilityResult(each, outside_limits(each, values)) for each in checkable]
 
 
 def may_be_eligible(criteria: Sequence[Criterion], values: Mapping[Measure, int]) -> bool:

@@ -88,7 +88,7 @@ def assign_unless_tied(
     return review
 
 
-def fingerprint(proposal: rules.Proposal) -> str:
+def fingerprint(proposal: rules.AssignmentProposal) -> str:
     """Return a short hash of the proposed assignments."""
     return short_hash(proposal.pairs)
 
@@ -115,7 +115,12 @@ def share_out(stage: CallStage, *, seen: str, actor: Actor, now: datetime) -> in
 
 
 def save_reviews(
-    stage: CallStage, proposal: rules.Proposal, pool: queries.Pool, *, actor: Actor, now: datetime
+    stage: CallStage,
+    proposal: rules.AssignmentProposal,
+    pool: queries.Pool,
+    *,
+    actor: Actor,
+    now: datetime,
 ) -> None:
     """Store a review for each proposed pair; one that its reviewer had left goes on."""
     sent = queries.newest_revisions({application for application, _reviewer in proposal.pairs})

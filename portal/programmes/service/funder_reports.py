@@ -30,7 +30,7 @@ from portal.programmes.queries.report_gaps import (
     has_uncompleted_cohort,
     has_unrecorded_days,
 )
-from portal.programmes.queries.report_sections import SECTIONS, Period, in_both_languages
+from portal.programmes.queries.report_sections import SECTIONS, ReportPeriod, in_both_languages
 from portal.programmes.rules.funder_reports import (
     ReportSection,
     changed_lists,
@@ -86,7 +86,7 @@ def begin_report(
 
 def section_of(report: FunderReport, number: int, *, now: datetime) -> ReportSection:
     """Work out one section of a report as it looks now; the figures come last."""
-    period = Period(report.from_on, report.to_on, today(now=now))
+    period = ReportPeriod(report.from_on, report.to_on, today(now=now))
     if number < len(SECTIONS):
         return SECTIONS[number](report.programme, period)
     return figures(report.programme, period)
@@ -109,7 +109,7 @@ def finish_report(report_id: UUID, *, now: datetime) -> None:
     report = queries.any_report(report_id)
     if report is None or report.state is not ReportState.MAKING:
         return
-    period = Period(report.from_on, report.to_on, today(now=now))
+    period = ReportPeriod(report.from_on, report.to_on, today(now=now))
     report.content = report.content | compare_with_last(report, now=now) | {
         "unjudged": has_unjudged_milestones(report),
         "without_aid": count_places_without_aid(report.programme, period),

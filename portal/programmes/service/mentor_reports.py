@@ -37,7 +37,7 @@ NOTHING_AGREED = Sentence(N_("Nothing was agreed that could become a milestone."
 
 
 @dataclass(frozen=True, kw_only=True)
-class Notes:
+class SessionNotes:
     """What a mentor writes about an hour: for both sides, and for the programme team alone."""
 
     notes: str = ""
@@ -50,7 +50,7 @@ class Notes:
 def report_session(
     session: MentorSession,
     absent: SessionSide | None,
-    notes: Notes | None = None,
+    notes: SessionNotes | None = None,
     *,
     seen_minutes: int | None = None,
     actor: Actor,
@@ -139,7 +139,9 @@ def reports_fingerprint(session: MentorSession) -> str:
     return short_hash(session.mentor_said, session.company_said, session.minutes)
 
 
-def change_notes(session: MentorSession, notes: Notes, *, actor: Actor, now: datetime) -> None:
+def change_notes(
+    session: MentorSession, notes: SessionNotes, *, actor: Actor, now: datetime
+) -> None:
     """Change what was written, once both sides have confirmed the time.
 
     Where it took another time than both said, the company is asked about that.
@@ -154,7 +156,7 @@ def change_notes(session: MentorSession, notes: Notes, *, actor: Actor, now: dat
     audit_session(MentorAction.NOTED, session, actor=actor, now=now)
 
 
-def store_notes(session: MentorSession, notes: Notes) -> None:
+def store_notes(session: MentorSession, notes: SessionNotes) -> None:
     """Store the notes. Agreed points that became milestones no longer change."""
     session.notes, session.staff_notes = notes.notes, notes.staff_notes
     if session.planned_at is None:

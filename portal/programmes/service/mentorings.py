@@ -45,7 +45,7 @@ OVER = Sentence(N_("This has ended already."))
 
 
 @dataclass(frozen=True, kw_only=True)
-class Terms:
+class MentoringTerms:
     """What a mentor and a company are to reach, in how many hours.
 
     `beyond` says that staff talked with the mentor about more hours than are free.
@@ -57,7 +57,12 @@ class Terms:
 
 
 def begin_mentoring(
-    participation: Participation, mentor_id: UUID, terms: Terms, *, actor: Actor, now: datetime
+    participation: Participation,
+    mentor_id: UUID,
+    terms: MentoringTerms,
+    *,
+    actor: Actor,
+    now: datetime,
 ) -> Mentoring:
     """Give a company its mentor, and tell both."""
     require_permission(policy.guides_company(actor, participation))
@@ -93,7 +98,7 @@ def lock_mentor(id: UUID, participation: Participation, *, now: datetime) -> Men
     return require_found(mentor)
 
 
-def require_free_hours(mentor: Mentor, terms: Terms, *, first: date, last: date) -> None:
+def require_free_hours(mentor: Mentor, terms: MentoringTerms, *, first: date, last: date) -> None:
     """Refuse more hours than a mentor has until a day, unless staff said that this is meant."""
     agreed = mentor_queries.commitments(mentor)[mentor.id]
     fit = rules.free_hours(mentor, agreed, first=first, last=last)
@@ -102,7 +107,7 @@ def require_free_hours(mentor: Mentor, terms: Terms, *, first: date, last: date)
         raise Mistake("hours", Sentence(ONE_HOUR_FREE if fit == 1 else TOO_MUCH, values))
 
 
-def require_room_for_more(mentoring: Mentoring, terms: Terms, *, now: datetime) -> None:
+def require_room_for_more(mentoring: Mentoring, terms: MentoringTerms, *, now: datetime) -> None:
     """Refuse more hours in all than were held and are free from today, unless that is meant."""
     mentor, last = mentoring.mentor, mentoring.participation.cohort.ends_on
     others = mentor_queries.commitments(mentor, but=mentoring)[mentor.id]
@@ -120,7 +125,7 @@ def why_not_editable(mentoring: Mentoring) -> Sentence | None:
 
 
 def change_mentoring(
-    mentoring: Mentoring, terms: Terms, *, version: int, actor: Actor, now: datetime
+    mentoring: Mentoring, terms: MentoringTerms, *, version: int, actor: Actor, now: datetime
 ) -> None:
     """Change what is to be reached, or in how many hours."""
     require_permission(policy.runs_mentoring(actor, mentoring))

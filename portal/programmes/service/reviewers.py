@@ -49,7 +49,7 @@ IN_A_ROW = "%(one)s %(other)s"
 
 
 @dataclass(frozen=True, kw_only=True)
-class Commitment:
+class ReviewerCapacity:
     """How many applications somebody reads, of which trades, and to whom they have ties."""
 
     capacity: int
@@ -128,7 +128,7 @@ def why_no_answer(reviewer: Reviewer, *, actor: Actor) -> Sentence | None:
 
 
 def accept_invitation(
-    reviewer: Reviewer, commitment: Commitment, *, actor: Actor, now: datetime
+    reviewer: Reviewer, commitment: ReviewerCapacity, *, actor: Actor, now: datetime
 ) -> None:
     """Accept an invitation to review, with capacity, trades, ties and confidentiality."""
     if not policy.is_invited_reviewer(actor, reviewer):

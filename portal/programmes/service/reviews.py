@@ -50,7 +50,7 @@ class ScoreInput:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Opinion:
+class ReviewAnswers:
     """What a reviewer thinks: by criterion, for the team, and for the applicant."""
 
     scores: Mapping[UUID, ScoreInput] = field(default_factory=dict)
@@ -87,7 +87,7 @@ def assign_review(
 
 def fill_in(
     review: Review,
-    opinion: Opinion,
+    opinion: ReviewAnswers,
     *,
     finished: bool,
     version: int | None,
@@ -122,7 +122,7 @@ def lock_criteria(stage: CallStage) -> None:
     db.session.expire(stage, ["criteria"])
 
 
-def require_complete(criteria: Sequence[RubricCriterion], opinion: Opinion) -> None:
+def require_complete(criteria: Sequence[RubricCriterion], opinion: ReviewAnswers) -> None:
     """Refuse a review that lacks something, or whose form did not ask for it yet."""
     if find_missing([each for each in criteria if each.id not in opinion.scores], opinion):
         raise Mistake("finished", MORE_TO_SCORE)
@@ -140,7 +140,9 @@ def saved_answers(review: Review) -> dict[str, object]:
     return answers
 
 
-def find_missing(criteria: Sequence[RubricCriterion], opinion: Opinion) -> Mapping[str, Sentence]:
+def find_missing(
+    criteria: Sequence[RubricCriterion], opinion: ReviewAnswers
+) -> Mapping[str, Sentence]:
     """Return what the criteria ask for and a review lacks, by field."""
     missing = {}
     for criterion in criteria:
@@ -152,7 +154,7 @@ def find_missing(criteria: Sequence[RubricCriterion], opinion: Opinion) -> Mappi
     return missing
 
 
-def save_scores(review: Review, opinion: Opinion) -> None:
+def save_scores(review: Review, opinion: ReviewAnswers) -> None:
     """Save the score and comment of each criterion."""
     existing = {score.criterion_id: score for score in review.scores}
     for criterion in review.stage.criteria:
@@ -165,7 +167,7 @@ def save_scores(review: Review, opinion: Opinion) -> None:
         score.cannot_judge = entry.cannot_judge
 
 
-def submit_review(review: Review, opinion: Opinion, *, actor: Actor, now: datetime) -> None:
+def submit_review(review: Review, opinion: ReviewAnswers, *, actor: Actor, now: datetime) -> None:
     """Submit a review, compute its score, and update the application's result."""
     with db.session.no_autoflush:  # constraints hold only after all changes
         REVIEW.make("submit", review, actor=actor, now=now)

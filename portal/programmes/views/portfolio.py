@@ -123,7 +123,7 @@ def portfolio_file(scope: Scope) -> ResponseReturnValue:
 def file_rows(
     requests: Sequence[ResultRow],
     figures: Sequence[Figure],
-    values: Mapping[tuple[UUID, str], queries.Value],
+    values: Mapping[tuple[UUID, str], queries.CurrentValue],
 ) -> Iterator[Sequence[object]]:
     """Write a heading and one row for each time at which a company was asked."""
     names = [str(translate_sentence(queries.distinct_name(figure, figures))) for figure in figures]
@@ -144,7 +144,7 @@ def file_rows(
 
 
 def remarks(
-    answers: Iterable[tuple[str, Figure, queries.Value | None]], row: ResultRow
+    answers: Iterable[tuple[str, Figure, queries.CurrentValue | None]], row: ResultRow
 ) -> tuple[str, str]:
     """Name the figures of a row that are from registers, and those that the sums leave out."""
     values = [(name, figure, value) for name, figure, value in answers if value]
@@ -153,7 +153,7 @@ def remarks(
     return ", ".join(registers), ", ".join(void)
 
 
-def is_in_sums(value: queries.Value, figure: Figure, row: ResultRow) -> bool:
+def is_in_sums(value: queries.CurrentValue, figure: Figure, row: ResultRow) -> bool:
     """Tell whether the sums of the pages hold a value as it stands in the file."""
     if not row.is_counted or (figure.is_share and row.fate is CompanyFate.CLOSED):
         return False
@@ -172,6 +172,6 @@ def group_of(row: ResultRow) -> str:
     return str(_("Turned down") if row.application_id else _("Takes part, or did"))
 
 
-def cell_of(value: queries.Value | None) -> float | None:
+def cell_of(value: queries.CurrentValue | None) -> float | None:
     """Return a value as a number; what nobody answered is an empty cell, and no 0."""
     return None if value is None or value.hundredths is None else value.hundredths / 100

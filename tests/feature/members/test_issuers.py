@@ -146,7 +146,9 @@ def challenge_of(verifier):
 def test_an_attempt_is_over_after_ten_minutes(browser, session, kari, issuer, monkeypatch):
     back = go_out(browser, issuer)
     later = clock.now().timestamp() + 601
-    monkeypatch.setattr(issuers.Attempt, "is_over", lambda self, *, now: later >= self.at + 600)
+    monkeypatch.setattr(
+        issuers.IssuerSignIn, "is_over", lambda self, *, now: later >= self.at + 600
+    )
     come_back(browser, back, expect=409)
     assert sessions_of(session) == 0
 

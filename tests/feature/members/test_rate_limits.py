@@ -49,7 +49,7 @@ def test_the_next_try_waits_until_the_window_is_over(app, browser, at, counted):
     browser.get("members.sign_in")
     with app.app_context():
         key = throttle.parse_limit(f"{most} per {WINDOW[seconds]}").key_for(*names)
-        throttle.Table().incr(key, seconds, amount=most - 1)
+        throttle.DatabaseStorage().incr(key, seconds, amount=most - 1)
     browser.send(endpoint, answers, expect={302, 422})
     browser.send(endpoint, answers, expect=429)
     assert 0 < int(browser.response.headers["Retry-After"]) <= seconds + 1
@@ -62,7 +62,7 @@ def test_a_room_full_of_people_signs_in_from_one_network(app, session, holder):
     session.commit()
     with app.app_context():  # as many were wrong as may be but one
         key = throttle.parse_limit("100 per 5 minutes").key_for("sign-in-from", HERE)
-        throttle.Table().incr(key, 300, amount=99)
+        throttle.DatabaseStorage().incr(key, 300, amount=99)
     for person in people:
         answers = {"email": person.email, "password": PASSWORD}
         Browser(app, session).fill("members.sign_in", answers)
@@ -76,7 +76,7 @@ def test_a_room_full_of_people_signs_in_from_one_network(app, session, holder):
 def test_and_opens_accounts_from_there(app, session, letters):
     with app.app_context():
         key = throttle.parse_limit("100 per 1 hour").key_for("sign-up-from", HERE)
-        throttle.Table().incr(key, 3600, amount=99)
+        throttle.DatabaseStorage().incr(key, 3600, amount=99)
     for number in range(3):
         browser, email = Browser(app, session), f"new{number}@example.org"
         browser.fill("members.sign_up", NEW | {"email": email})

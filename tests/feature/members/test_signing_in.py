@@ -173,7 +173,7 @@ def test_an_unknown_address_is_counted_like_a_known_one(browser):
 def test_one_network_does_not_try_many_accounts(app, browser):
     with app.app_context():  # as many were wrong as may be but one
         key = throttle.parse_limit("100 per 5 minutes").key_for("sign-in-from", "127.0.0.1")
-        throttle.Table().incr(key, 300, amount=99)
+        throttle.DatabaseStorage().incr(key, 300, amount=99)
     answers = {"email": "p@example.org", "password": "the same for all"}
     browser.send("members.sign_in", answers, expect=422)
     browser.fill("members.sign_in", answers | {"email": "q@example.org"}, expect=429)
@@ -190,7 +190,7 @@ def test_a_portal_that_cannot_count_lets_nobody_in(browser, session, holder, mon
     def cannot(*_given, **_more):
         raise gone
 
-    monkeypatch.setattr(throttle.Table, "incr", cannot)
+    monkeypatch.setattr(throttle.DatabaseStorage, "incr", cannot)
     enter(browser, person, expect=503)
     browser.fill("members.forgotten", {"email": person.email}, expect=503)
     browser.fill("members.ask_for_link", {"email": person.email}, expect=503)

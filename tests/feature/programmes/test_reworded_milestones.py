@@ -5,7 +5,7 @@ from sqlalchemy import select
 
 from portal.extensions import db
 from portal.models import CohortState, Milestone, ParticipationState, Programme
-from portal.programmes.queries.report_sections import Period, milestones
+from portal.programmes.queries.report_sections import ReportPeriod, milestones
 from tests.factories.base import days
 from tests.support.browser import data_to_submit
 
@@ -54,7 +54,7 @@ def test_the_funder_reads_once_of_one_that_was_dropped_reworded_and_given_again(
     browser.fill("programmes.edit_milestone_template", {"title": "Ten customers"}, id=template.id)
     milestone.created_at = days(-1)
     browser.fill("programmes.give_milestone", id=cohort.id)
-    period = Period(from_on=days(-20).date(), to_on=days(80).date(), today=days(90).date())
+    period = ReportPeriod(from_on=days(-20).date(), to_on=days(80).date(), today=days(90).date())
     programme_id = cohort.programme_id
     session.commit()
     with app.app_context():

@@ -19,7 +19,7 @@ from portal.governance.meetings.forms.fields import (
 from portal.governance.meetings.forms.replacement import ReplacementMixin
 from portal.governance.meetings.queries import written_procedures as queries
 from portal.governance.meetings.service.resolutions import ResolutionWords
-from portal.governance.meetings.service.written_procedures import Proposal
+from portal.governance.meetings.service.written_procedures import WrittenProposal
 from portal.models import Body, ResolutionOutcome, WrittenChoice, WrittenProcedure
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.fields import NewKey
@@ -66,7 +66,7 @@ class ProposalForm(ReplacementMixin, BlankForm):
             form.audience.data = first_audience(body)
         return form
 
-    def to_proposal(self) -> Proposal:
+    def to_proposal(self) -> WrittenProposal:
         """Return the proposal."""
         closes_at: Any = self.closes_at.data  # which is required
         words = ResolutionWords(
@@ -77,7 +77,7 @@ class ProposalForm(ReplacementMixin, BlankForm):
             owner_id=self.owner_id.data,
             due_on=self.due_on.data,
         )
-        return Proposal(
+        return WrittenProposal(
             words=words,
             reasons=self.text.data or "",
             closes_at=closes_at,

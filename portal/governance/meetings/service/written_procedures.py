@@ -59,7 +59,7 @@ NOBODY = Sentence(N_("Nobody has a vote in this body yet."))
 
 
 @dataclass(frozen=True, kw_only=True)
-class Proposal:
+class WrittenProposal:
     """What a body is asked to adopt, why, until when it answers, and what it would replace."""
 
     words: ResolutionWords
@@ -70,7 +70,7 @@ class Proposal:
 
 def propose_in_writing(
     body: Body,
-    proposal: Proposal,
+    proposal: WrittenProposal,
     *,
     key: UUID,
     paper: Upload | None,

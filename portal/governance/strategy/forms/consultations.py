@@ -23,7 +23,7 @@ from portal.governance.strategy.service.consultations import (
     AIM,
     ConsultationTerms,
     QuestionTerms,
-    Verdict,
+    ThoughtDecision,
     into_key,
     option_lines,
 )
@@ -310,10 +310,10 @@ class VerdictForm(ReasonInBothLanguages):
         """Return the thoughts that were chosen."""
         return [self.waiting[id] for id in self.thoughts.data]
 
-    def verdict(self) -> Verdict:
+    def verdict(self) -> ThoughtDecision:
         """Return what was said of them."""
         kind, _colon, id = (self.into.data or "").partition(":")
-        return Verdict(
+        return ThoughtDecision(
             outcome=self.outcome.data,
             reason=self.reason_by_language(),
             aim_id=as_optional_id(id) if kind == AIM else None,

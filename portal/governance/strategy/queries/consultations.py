@@ -206,18 +206,18 @@ def any_response(id: UUID) -> ConsultationResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Turnout:
+class ResponseCount:
     """How many were asked, and how many answered."""
 
     asked: int
     answered: int
 
 
-def turnout(consultation: Consultation) -> Turnout:
+def turnout(consultation: Consultation) -> ResponseCount:
     """Return how many were invited to a consultation and answered: as stored, else counted."""
     if consultation.asked_count is None or consultation.answered_count is None:
         return count_turnout(consultation)
-    return Turnout(asked=consultation.asked_count, answered=consultation.answered_count)
+    return ResponseCount(asked=consultation.asked_count, answered=consultation.answered_count)
 
 
 def is_anybody_asked(consultation: Consultation) -> bool:
@@ -226,13 +226,13 @@ def is_anybody_asked(consultation: Consultation) -> bool:
     return bool(db.session.scalar(select(asked)))
 
 
-def count_turnout(consultation: Consultation) -> Turnout:
+def count_turnout(consultation: Consultation) -> ResponseCount:
     """Count who was invited to a consultation, and who answered."""
     query = select(
         func.count(ConsultationResponse.id), func.count(ConsultationResponse.sent_at)
     ).where(ConsultationResponse.consultation_id == consultation.id)
     invited, answered = db.session.execute(query.limit(1)).one()
-    return Turnout(asked=invited, answered=answered)
+    return ResponseCount(asked=invited, answered=answered)
 
 
 def tallies(consultation: Consultation) -> Mapping[UUID, Mapping[int, int]]:

@@ -14,7 +14,7 @@ from portal.governance.strategy import rules
 from portal.governance.strategy.audit_actions import ConsultationAuditAction
 from portal.governance.strategy.queries import consultations as queries
 from portal.governance.strategy.service import responses
-from portal.governance.strategy.service.strategies import Texts, renumber_parts, store_terms
+from portal.governance.strategy.service.strategies import TitleAndText, renumber_parts, store_terms
 from portal.governance.strategy.workflow import CONSULTATION
 from portal.models import (
     Actor,
@@ -64,7 +64,7 @@ TODAY_COUNTS = Sentence(N_("Somebody may be answering. Choose today or a later d
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConsultationTerms(Texts):
+class ConsultationTerms(TitleAndText):
     """What it is about, from which day to which, who is asked, and who reads what came in."""
 
     opens_on: date
@@ -87,7 +87,7 @@ class QuestionTerms:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Verdict:
+class ThoughtDecision:
     """What became of some thoughts, why, and the aim or action that they went into."""
 
     outcome: ThoughtOutcome
@@ -338,7 +338,7 @@ def call_back(consultation: Consultation, *, actor: Actor, now: datetime) -> Non
 def answer_thoughts(
     consultation: Consultation,
     thoughts: Collection[ConsultationAnswer],
-    verdict: Verdict,
+    verdict: ThoughtDecision,
     *,
     version: int | None = None,
     actor: Actor,
@@ -359,7 +359,9 @@ def answer_thoughts(
     audit.record(ConsultationAuditAction.HANDLED, consultation, actor=actor, now=now, about=about)
 
 
-def require_verdict_seen(thought: ConsultationAnswer, new: Verdict, version: int | None) -> None:
+def require_verdict_seen(
+    thought: ConsultationAnswer, new: ThoughtDecision, version: int | None
+) -> None:
     """Refuse to replace what was said of a thought since its page was opened."""
     if version is None:
         return

@@ -66,7 +66,7 @@ Numbered = Part | ConsultationQuestion
 
 
 @dataclass(frozen=True, kw_only=True)
-class Texts:
+class TitleAndText:
     """What something is called and what it says, in one language or both."""
 
     title_en: str = ""
@@ -76,7 +76,7 @@ class Texts:
 
 
 @dataclass(frozen=True, kw_only=True)
-class StrategyTerms(Texts):
+class StrategyTerms(TitleAndText):
     """What a version says of itself, for which years, and who reads it."""
 
     first_year: int
@@ -85,7 +85,7 @@ class StrategyTerms(Texts):
 
 
 @dataclass(frozen=True, kw_only=True)
-class AimTerms(Texts):
+class AimTerms(TitleAndText):
     """An aim, and its place among the others."""
 
     position: int

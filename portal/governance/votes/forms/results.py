@@ -12,7 +12,7 @@ from portal.governance.votes.forms.ballots import as_id
 from portal.governance.votes.presentation import name_option
 from portal.governance.votes.rules.ballots import is_counted
 from portal.governance.votes.rules.results import written_counts
-from portal.governance.votes.service.results import Counts, read_elected, saved_counts
+from portal.governance.votes.service.results import SecretCounts, read_elected, saved_counts
 from portal.models import Ballot
 from portal.platform.auth.who import request_time
 from portal.web.forms.checkboxes import TickField
@@ -60,10 +60,10 @@ class CountsForm(Form):
             self.seen.data = written_counts(ballot)
         return self
 
-    def counts(self, ballot: Ballot) -> Counts:
+    def counts(self, ballot: Ballot) -> SecretCounts:
         """Return what was counted."""
         votes = {option.id: self[f"votes_{n}"].data for n, option in enumerate(ballot.options)}
-        return Counts(
+        return SecretCounts(
             used=self.used.data, votes=votes, notes=self.notes.data or "", seen=self.seen.data
         )
 

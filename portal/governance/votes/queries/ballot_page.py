@@ -11,7 +11,7 @@ from portal.governance.votes import policy
 from portal.governance.votes.queries import electorate
 from portal.governance.votes.queries.ballots import unseated_winners
 from portal.governance.votes.queries.electorate import VotingRight
-from portal.governance.votes.queries.results import Result, read_result
+from portal.governance.votes.queries.results import VoteResult, read_result
 from portal.governance.votes.rules import ballots as rules
 from portal.governance.votes.rules.results import Turnout, written_counts
 from portal.governance.votes.workflow import BALLOT
@@ -42,7 +42,7 @@ class BallotPage:
     turnout: Turnout
     rights: Sequence[VotingRight]
     choices: Mapping[UUID, Sequence[BallotOption]]
-    result: Result | None
+    result: VoteResult | None
     moves: frozenset[str]
     runs: bool
     stands: bool

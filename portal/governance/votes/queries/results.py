@@ -9,7 +9,7 @@ from portal.models import Ballot, BallotAnswer, BallotKind, BallotOption, Resolu
 
 
 @dataclass(frozen=True, kw_only=True)
-class Result:
+class VoteResult:
     """What the members chose, and what follows from it; read by nobody before the vote closed."""
 
     votes: Mapping[BallotOption, int]
@@ -26,7 +26,7 @@ class Result:
         return option in self.elected.elected or (option in self.elected.tied and option.drawn)
 
 
-def read_result(ballot: Ballot, turnout: Turnout) -> Result | None:
+def read_result(ballot: Ballot, turnout: Turnout) -> VoteResult | None:
     """Return what a closed vote came to; of a secret one nothing before its counts are entered."""
     if ballot.secret and ballot.used_votes is None:
         return None
@@ -34,11 +34,11 @@ def read_result(ballot: Ballot, turnout: Turnout) -> Result | None:
     if ballot.kind is BallotKind.RESOLUTION:
         by_answer = {option.answer: number for option, number in votes.items()}
         adopted = outcome(ballot.majority, by_answer, turnout)
-        return Result(votes=votes, outcome=adopted, elected=ElectionResult(elected=()))
+        return VoteResult(votes=votes, outcome=adopted, elected=ElectionResult(elected=()))
     stand = {o: n for o, n in votes.items() if o.answer is BallotAnswer.CANDIDATE}
     elected = (
         elect_candidates(stand, ballot.seats)
         if turnout.is_quorate
         else ElectionResult[BallotOption](elected=())
     )
-    return Result(votes=votes, elected=elected)
+    return VoteResult(votes=votes, elected=elected)

@@ -86,7 +86,7 @@ CHANGED = Sentence(N_("The counts were changed meanwhile. Read them again, then 
 
 
 @dataclass(frozen=True, kw_only=True)
-class Counts:
+class SecretCounts:
     """What was counted in the meeting: votes cast in all, and those of each option.
 
     `seen` is what `written_counts` returned when the form was opened.
@@ -105,7 +105,7 @@ def why_no_counts(ballot: Ballot, *, now: datetime) -> Sentence | None:
     return None if rules.phase(ballot, now=now) == "closed" else NOT_CLOSED
 
 
-def enter_counts(ballot: Ballot, counts: Counts, *, actor: Actor, now: datetime) -> None:
+def enter_counts(ballot: Ballot, counts: SecretCounts, *, actor: Actor, now: datetime) -> None:
     """Enter what a secret vote in the meeting came to. Whoever certified other counts has not."""
     if not ballot.secret:
         raise Refused(NOT_SECRET)
@@ -142,7 +142,7 @@ def require_closed(ballot: Ballot, *, actor: Actor, now: datetime) -> None:
         raise Refused(NOT_CLOSED)
 
 
-def require_possible(ballot: Ballot, counts: Counts) -> None:
+def require_possible(ballot: Ballot, counts: SecretCounts) -> None:
     """Refuse counts that cannot be: more votes than members have, or sums that do not agree."""
     total = ballot.total_votes or 0
     if counts.used > total:
@@ -161,7 +161,7 @@ def require_possible(ballot: Ballot, counts: Counts) -> None:
         require_possible_for_candidates(ballot, counts)
 
 
-def require_possible_for_candidates(ballot: Ballot, counts: Counts) -> None:
+def require_possible_for_candidates(ballot: Ballot, counts: SecretCounts) -> None:
     """Refuse counts of candidates that do not fit the votes that were for any of them."""
     votes = [counts.votes.get(option.id, 0) for option in ballot.options if option.person_id]
     rest = counts.used - (sum(counts.votes.values()) - sum(votes))

@@ -13,7 +13,7 @@ from portal.core.wording import Sentence
 from portal.members.accounts import issuer_names, issuers
 from portal.members.accounts.forms import throttling
 from portal.members.accounts.forms.fields import email_field
-from portal.members.accounts.issuers import Attempt, IssuerClaims
+from portal.members.accounts.issuers import IssuerClaims, IssuerSignIn
 from portal.members.accounts.rules import sign_in_links
 from portal.platform import limits, throttle, tokens
 from portal.platform.auth.who import request_time
@@ -88,7 +88,7 @@ class AnswerForm(Form):
     state = HiddenField()
     iss = HiddenField()
     issuer: Issuer
-    attempt: Attempt | None = None
+    attempt: IssuerSignIn | None = None
     vouched: IssuerClaims | None = None
     problem: Sentence | None = None
 
@@ -97,7 +97,7 @@ class AnswerForm(Form):
         """Read the response from the query string, and the attempt from the session."""
         form = cls()
         form.issuer = issuer
-        form.attempt = Attempt.from_session(session.get(ATTEMPT))
+        form.attempt = IssuerSignIn.from_session(session.get(ATTEMPT))
         return form
 
     def read(self) -> None:
@@ -115,7 +115,7 @@ class AnswerForm(Form):
         except (issuers.InvalidAnswer, issuers.IssuerUnavailable, StaleAttempt) as refusal:
             self.accepted, self.problem = False, refusal.reason
 
-    def require_attempt(self) -> Attempt:
+    def require_attempt(self) -> IssuerSignIn:
         """Return the attempt of this response. Raises StaleAttempt for a foreign or an old one."""
         attempt = self.attempt
         fits = (

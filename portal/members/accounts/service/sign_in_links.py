@@ -14,7 +14,7 @@ from portal.core.errors import Refused
 from portal.core.wording import Sentence
 from portal.extensions import db
 from portal.members.accounts.audit_actions import SignInAction
-from portal.members.accounts.issuers import Attempt, IssuerClaims
+from portal.members.accounts.issuers import IssuerClaims, IssuerSignIn
 from portal.members.accounts.mails import sign_in_links as sign_in_links_mails
 from portal.members.accounts.queries import sign_in_links as sign_in_links_queries
 from portal.members.accounts.rules import sign_in_links as sign_in_links_rules
@@ -98,7 +98,7 @@ def consume_link(row: SignInLink, *, now: datetime) -> None:
         raise Refused(sign_in_links_rules.LINK_OVER)
 
 
-def consume_answer(attempt: Attempt, *, now: datetime) -> None:
+def consume_answer(attempt: IssuerSignIn, *, now: datetime) -> None:
     """Mark an issuer's response as used. Raises Refused if it was already."""
     dialect = postgresql if db.engine.dialect.name == "postgresql" else sqlite
     until = now + 2 * sign_in_links_rules.ATTEMPT_VALID

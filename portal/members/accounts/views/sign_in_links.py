@@ -21,7 +21,7 @@ from portal.members.accounts.forms.sign_in_links import (
     mark_browser,
     redirect_uri,
 )
-from portal.members.accounts.issuers import Attempt, IssuerClaims
+from portal.members.accounts.issuers import IssuerClaims, IssuerSignIn
 from portal.members.accounts.queries import sign_in_links as sign_in_links_queries
 from portal.members.accounts.rules import sign_in_links as sign_in_links_rules
 from portal.members.accounts.service import sign_in_links as sign_in_links_service
@@ -100,7 +100,7 @@ def with_issuer(issuer: Issuer) -> ResponseReturnValue:
 
 def begin_attempt(issuer: Issuer, *, person: str = "", after: str = "") -> str:
     """Begin an attempt, which this browser keeps. Return where one signs in at the issuer."""
-    attempt = Attempt.begin(issuer, now=request_time(), person=person, after=after)
+    attempt = IssuerSignIn.begin(issuer, now=request_time(), person=person, after=after)
     address = issuers.authorisation_url(issuer, attempt, back=redirect_uri(issuer))
     session[ATTEMPT] = attempt.to_session()
     return address

@@ -67,7 +67,7 @@ class OrganisationRecord:
     is_member: bool = False
     acting: dict[UUID | str, bool] = field(default_factory=dict)
     endings: set[date] = field(default_factory=set)
-    periods: list["Period"] = field(default_factory=list)
+    periods: list["PeriodRecord"] = field(default_factory=list)
     invoices: dict[str, str] = field(default_factory=dict)
 
     @property
@@ -113,7 +113,7 @@ class PersonRecord:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Period:
+class PeriodRecord:
     """A period of membership; `to_on` is the first day after it, `live` that it may go on."""
 
     code: str
@@ -123,7 +123,7 @@ class Period:
 
 
 @dataclass(kw_only=True)
-class Records:
+class ExistingRecords:
     """Everything that the rows in hand speak of.
 
     `stated` is what earlier rows stated: by subject and field, the row number and the value.
@@ -164,10 +164,10 @@ class Records:
         return list(dict.fromkeys(namesakes))
 
 
-def load_records(rows: Sequence[RowValues], *, now: datetime) -> Records:
+def load_records(rows: Sequence[RowValues], *, now: datetime) -> ExistingRecords:
     """Find everything that is here of what these rows speak of."""
     tiers = db.session.scalars(select(MembershipTier).order_by(MembershipTier.rank)).all()
-    records = Records(today=today(now=now), tiers=tiers, merged=read_merged(rows))
+    records = ExistingRecords(today=today(now=now), tiers=tiers, merged=read_merged(rows))
     records.merged_names, records.merged_addresses = read_merged_names(), read_merged_addresses()
     companies = {row.id: read_company(row) for row in select_organisations(rows)}
     for company in companies.values():
@@ -289,7 +289,7 @@ def add_memberships(companies: dict[UUID, OrganisationRecord]) -> None:
         company, live = companies[row.organisation_id], row.ends_on is None
         company.is_member |= live
         company.periods += [
-            Period(code=each.tier.code, from_on=each.from_on, to_on=each.to_on, live=live)
+            PeriodRecord(code=each.tier.code, from_on=each.from_on, to_on=each.to_on, live=live)
             for each in row.periods
         ]
         if live:

@@ -5,8 +5,8 @@ from datetime import date, timedelta
 
 from portal.core.alphabet import name_key
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.members.imports.plan.existing_records import OrganisationRecord, Period
-from portal.members.imports.plan.row_plan import Plan
+from portal.members.imports.plan.existing_records import OrganisationRecord, PeriodRecord
+from portal.members.imports.plan.row_plan import RowPlan
 from portal.members.imports.reader.fields import INVOICE_FIELDS
 from portal.members.imports.reader.values import NOTHING
 from portal.members.imports.reader.vocabulary import comma_list
@@ -66,7 +66,7 @@ LEFT_OTHERWISE = N_(
 )
 
 
-def plan_membership(plan: Plan) -> None:
+def plan_membership(plan: RowPlan) -> None:
     """See which periods of membership a row would add, and whether it ends one."""
     fields, company = plan.values.fields, plan.company
     stated = STATED & fields.keys()
@@ -85,7 +85,7 @@ def plan_membership(plan: Plan) -> None:
         plan_invoices(plan, company)
 
 
-def begins_later(plan: Plan, company: OrganisationRecord) -> bool:
+def begins_later(plan: RowPlan, company: OrganisationRecord) -> bool:
     """Tell whether a row gives a period, with its kind, that lies behind all that is here."""
     fields = plan.values.fields
     if "from_on" not in fields or not (fields.get("tier") or plan.defaults.get("tier")):
@@ -94,7 +94,7 @@ def begins_later(plan: Plan, company: OrganisationRecord) -> bool:
     return bool(known_until <= fields["from_on"])
 
 
-def stays_ended(plan: Plan, company: OrganisationRecord) -> bool:
+def stays_ended(plan: RowPlan, company: OrganisationRecord) -> bool:
     """Tell whether a row gives a former member a kind of membership, but no first day."""
     fields = plan.values.fields
     has_kind = bool(fields.get("tier") or plan.defaults.get("tier"))
@@ -105,7 +105,7 @@ def stays_ended(plan: Plan, company: OrganisationRecord) -> bool:
     return is_former and has_kind and "from_on" not in fields
 
 
-def plan_invoices(plan: Plan, company: OrganisationRecord) -> None:
+def plan_invoices(plan: RowPlan, company: OrganisationRecord) -> None:
     """See whether the invoices of a member would go elsewhere."""
     if not (company.is_member or plan.periods):
         if set(INVOICE_FIELDS) & plan.values.fields.keys():
@@ -118,7 +118,7 @@ def plan_invoices(plan: Plan, company: OrganisationRecord) -> None:
             plan.add_change(company.name, key, before, after=after)
 
 
-def plan_resignation(plan: Plan, company: OrganisationRecord, last: date) -> None:
+def plan_resignation(plan: RowPlan, company: OrganisationRecord, last: date) -> None:
     """See whether a membership that is here would end; one that ended stays as it is."""
     if not company.is_member:
         if last + DAY not in company.endings:
@@ -137,7 +137,7 @@ def joins_after(company: OrganisationRecord, day: date) -> bool:
     return any(each.from_on > day and each.from_on not in ends for each in live)
 
 
-def plan_periods(plan: Plan, company: OrganisationRecord) -> None:
+def plan_periods(plan: RowPlan, company: OrganisationRecord) -> None:
     """See which periods are not here yet. Without a last day, who is a member stays one."""
     fields, defaults, today = plan.values.fields, plan.defaults, plan.records.today
     last = fields.get("left_on") or fields.get("last_on")
@@ -164,7 +164,7 @@ def plan_periods(plan: Plan, company: OrganisationRecord) -> None:
             plan.add_step(ImportVerdict.NEW, LEAVES, organisation=company.name, last=last)
 
 
-def lapse_to_keep(plan: Plan, company: OrganisationRecord, tier: MembershipTier) -> date | None:
+def lapse_to_keep(plan: RowPlan, company: OrganisationRecord, tier: MembershipTier) -> date | None:
     """Return when the periods ran out, if a row's first day is older and no renewal would do."""
     live, today = [each for each in company.periods if each.live], plan.records.today
     end = max((each.to_on for each in live), default=date.min)
@@ -174,7 +174,7 @@ def lapse_to_keep(plan: Plan, company: OrganisationRecord, tier: MembershipTier)
     return end if renewed_until <= today or has_lost_number(live, today) else None
 
 
-def compare_running(plan: Plan, company: OrganisationRecord, period: Period) -> None:
+def compare_running(plan: RowPlan, company: OrganisationRecord, period: PeriodRecord) -> None:
     """Say so if a row gives a member another kind, or an earlier first day than it has here."""
     tier = find_tier(plan, plan.values.fields["tier"]) if "tier" in plan.values.fields else None
     if tier and tier.code != period.code:
@@ -184,7 +184,7 @@ def compare_running(plan: Plan, company: OrganisationRecord, period: Period) -> 
         plan.add_step(ImportVerdict.SAME, BEGINS_LATER, organisation=company.name, first=first)
 
 
-def find_tier(plan: Plan, name: str | None) -> MembershipTier | None:
+def find_tier(plan: RowPlan, name: str | None) -> MembershipTier | None:
     """Find the kind of membership that a row names, by its code or by its name."""
     tiers = plan.records.tiers
     if not name or not tiers:
@@ -229,7 +229,9 @@ def spans_until(
     yield begins, ends
 
 
-def passes_the_end(plan: Plan, company: OrganisationRecord, periods: Sequence[Period]) -> bool:
+def passes_the_end(
+    plan: RowPlan, company: OrganisationRecord, periods: Sequence[PeriodRecord]
+) -> bool:
     """Tell whether a row lets a membership that was ended go on as if it had not been."""
     goes_on = "left_on" not in plan.values.fields and periods[-1].to_on > plan.records.today
     is_old = any(periods[0].from_on < end for end in company.endings)
@@ -237,14 +239,14 @@ def passes_the_end(plan: Plan, company: OrganisationRecord, periods: Sequence[Pe
 
 
 def add_periods(
-    plan: Plan,
+    plan: RowPlan,
     company: OrganisationRecord,
     tier: MembershipTier,
     *,
     spans: Iterable[tuple[date, date]],
 ) -> None:
     """See whether periods are here already, or would fit with those that are."""
-    periods = [Period(code=tier.code, from_on=first, to_on=after) for first, after in spans]
+    periods = [PeriodRecord(code=tier.code, from_on=first, to_on=after) for first, after in spans]
     if passes_the_end(plan, company, periods):
         plan.add_step(ImportVerdict.SAME, STAYS_ENDED, organisation=company.name)
         return

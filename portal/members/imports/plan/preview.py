@@ -6,10 +6,10 @@ from datetime import date
 from typing import Any
 
 from portal.core.wording import Bilingual, Sentence
-from portal.members.imports.plan.row_plan import Plan
+from portal.members.imports.plan.row_plan import RowPlan
 from portal.members.imports.reader.company_register import mark_of
 from portal.members.imports.reader.layout import cells_by_field
-from portal.members.imports.reader.values import Finding
+from portal.members.imports.reader.values import RowFinding
 from portal.models import ImportRow, MemberImport
 
 #: A row is known to people by the first of these that it has, of its person and its organisation.
@@ -19,7 +19,7 @@ KNOWN_BY = (
 )
 
 
-def store_preview(row: ImportRow, plan: Plan) -> None:
+def store_preview(row: ImportRow, plan: RowPlan) -> None:
     """Store the plan of a row on it."""
     row.verdict, row.mark = plan.verdict, mark_of(plan.values)
     row.registered = dict(plan.values.registered)
@@ -27,7 +27,7 @@ def store_preview(row: ImportRow, plan: Plan) -> None:
     store_findings(row, plan.findings)
 
 
-def store_findings(row: ImportRow, findings: Sequence[Finding]) -> None:
+def store_findings(row: ImportRow, findings: Sequence[RowFinding]) -> None:
     """Store the errors of a row on it."""
     row.findings = [
         {"field": each.field, "typed": each.typed, "reason": to_json(each.reason)}
@@ -68,7 +68,7 @@ class PreviewRow:
     row: ImportRow
     name: str
     steps: Sequence[Sentence]
-    findings: Sequence[tuple[str, Finding]]
+    findings: Sequence[tuple[str, RowFinding]]
 
 
 def preview_row(row: ImportRow, of: MemberImport) -> PreviewRow:
@@ -81,7 +81,7 @@ def preview_row(row: ImportRow, of: MemberImport) -> PreviewRow:
     headings = cells_by_field(of.headings, of.columns)
     first = next((cell for cell in row.cells if cell), "")
     findings = (
-        Finding(field=each["field"], typed=each["typed"], reason=from_json(each["reason"]))
+        RowFinding(field=each["field"], typed=each["typed"], reason=from_json(each["reason"]))
         for each in row.findings
     )
     return PreviewRow(

@@ -9,13 +9,13 @@ from typing import Any
 from portal.core.alphabet import name_key, organisation_key
 from portal.core.wording import N_, Sentence
 from portal.members.imports.plan.existing_records import (
+    ExistingRecords,
     OrganisationRecord,
-    Period,
+    PeriodRecord,
     PersonRecord,
-    Records,
 )
 from portal.members.imports.reader.fields import LABELS
-from portal.members.imports.reader.values import Finding, RowValues, Settings
+from portal.members.imports.reader.values import RowFinding, RowValues, Settings
 from portal.models import AffiliationRole, ImportVerdict
 
 #: What outweighs what, where a row does several things.
@@ -36,7 +36,7 @@ class PersonPlan:
 
 
 @dataclass(kw_only=True)
-class Plan:
+class RowPlan:
     """What a row would do, and how the preview tells it. A part that is empty does nothing.
 
     `values` is what the row says, `records` what is here, `defaults` what is taken where the list
@@ -45,23 +45,23 @@ class Plan:
     """
 
     values: RowValues
-    records: Records
+    records: ExistingRecords
     defaults: Settings
     verdict: ImportVerdict | None = ImportVerdict.SAME
     company: OrganisationRecord | None = None
     number: str | None = None
     facts: dict[str, object] = field(default_factory=dict)
     people: list[PersonPlan] = field(default_factory=list)
-    periods: list[Period] = field(default_factory=list)
+    periods: list[PeriodRecord] = field(default_factory=list)
     invoices: dict[str, str] = field(default_factory=dict)
     begins: str = ""
     ends_on: date | None = None
     steps: list[Sentence] = field(default_factory=list)
-    findings: list[Finding] = field(default_factory=list)
+    findings: list[RowFinding] = field(default_factory=list)
 
     def add_error(self, key: str, reason: Sentence, typed: str = "") -> None:
         """Add an error at a field."""
-        self.findings.append(Finding(field=key, reason=reason, typed=typed))
+        self.findings.append(RowFinding(field=key, reason=reason, typed=typed))
 
     def add_step(self, verdict: ImportVerdict, text: str, **values: object) -> None:
         """Add a step to the preview, and raise the verdict to its own."""

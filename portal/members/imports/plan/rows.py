@@ -9,13 +9,13 @@ from portal.core.numbers import number_key
 from portal.core.wording import N_, Sentence
 from portal.members.imports.plan.existing_records import (
     ACTING,
+    ExistingRecords,
     OrganisationRecord,
     PersonRecord,
-    Records,
     load_records,
 )
 from portal.members.imports.plan.memberships import plan_membership
-from portal.members.imports.plan.row_plan import PersonPlan, Plan, in_sentence, values_differ
+from portal.members.imports.plan.row_plan import PersonPlan, RowPlan, in_sentence, values_differ
 from portal.members.imports.reader.company_register import added_facts
 from portal.members.imports.reader.fields import INVOICE_FIELDS, ORGANISATION_FACTS, PERSON_FACTS
 from portal.members.imports.reader.values import RowValues, Settings
@@ -76,7 +76,7 @@ HAS_LEFT = N_(
 )
 
 
-def plan_rows(rows: Sequence[RowValues], defaults: Settings, *, now: datetime) -> Iterator[Plan]:
+def plan_rows(rows: Sequence[RowValues], defaults: Settings, *, now: datetime) -> Iterator[RowPlan]:
     """Say what each row would do, after those before it. Nothing is written."""
     records = load_records(rows, now=now)
     left_out = (row for row in rows if row.fields.get("number") in defaults.get("left_out", ()))
@@ -88,10 +88,12 @@ def plan_rows(rows: Sequence[RowValues], defaults: Settings, *, now: datetime) -
         yield plan
 
 
-def plan_row(values: RowValues, records: Records, *, defaults: Settings) -> Plan:
+def plan_row(values: RowValues, records: ExistingRecords, *, defaults: Settings) -> RowPlan:
     """Plan one row. Later rows see its effects only after `update_records`."""
     left_out = is_left_out(values, records, defaults=defaults)
-    plan = Plan(values=values, records=records, defaults=defaults, findings=list(values.findings))
+    plan = RowPlan(
+        values=values, records=records, defaults=defaults, findings=list(values.findings)
+    )
     if values.is_total or left_out:
         plan.verdict, plan.steps = None, [LEFT_OUT if left_out else TOTAL]
     else:
@@ -110,14 +112,14 @@ def plan_row(values: RowValues, records: Records, *, defaults: Settings) -> Plan
     return plan
 
 
-def is_left_out(values: RowValues, records: Records, *, defaults: Settings) -> bool:
+def is_left_out(values: RowValues, records: ExistingRecords, *, defaults: Settings) -> bool:
     """Tell whether staff left a row's organisation out; some lists give its number only once."""
     if "number" in values.fields:
         return values.fields["number"] in defaults.get("left_out", ())
     return any(name_key(name) in records.left_out for name in values.names)
 
 
-def find_contradictions(plan: Plan) -> None:
+def find_contradictions(plan: RowPlan) -> None:
     """Note where a row says something else than one before it."""
     for about, value in stated_values(plan):
         row, other = plan.records.stated.get(about, (0, value))
@@ -126,7 +128,7 @@ def find_contradictions(plan: Plan) -> None:
             plan.add_error(about[-1], Sentence(CONTRADICTS, values))
 
 
-def update_records(plan: Plan) -> None:
+def update_records(plan: RowPlan) -> None:
     """Enter a plan into the records in memory, for the rows after it."""
     records = plan.records
     if company := plan.company:
@@ -152,7 +154,7 @@ def update_records(plan: Plan) -> None:
         records.stated.setdefault(about, (plan.values.number, value))
 
 
-def stated_values(plan: Plan) -> Iterator[tuple[tuple[Any, ...], Any]]:
+def stated_values(plan: RowPlan) -> Iterator[tuple[tuple[Any, ...], Any]]:
     """Return what a row says of whom: whom it is about, the field, the value."""
     if plan.company:
         for key in (ORGANISATION_FACTS + INVOICE_FIELDS) & plan.values.fields.keys():
@@ -165,7 +167,7 @@ def stated_values(plan: Plan) -> Iterator[tuple[tuple[Any, ...], Any]]:
                 yield (plan.company, person.record, key), value
 
 
-def plan_organisation(plan: Plan) -> None:
+def plan_organisation(plan: RowPlan) -> None:
     """Find the organisation by its number, or else by its name, or make it; see what changes."""
     fields = plan.values.fields
     country, number = fields["country"], fields.get("number", "")
@@ -181,7 +183,7 @@ def plan_organisation(plan: Plan) -> None:
         add_organisation(plan)
 
 
-def add_organisation(plan: Plan) -> None:
+def add_organisation(plan: RowPlan) -> None:
     """Put a new organisation together: from the row, then the register, then what was chosen."""
     fields, added = plan.values.fields, added_facts(plan.values)
     combined = {**plan.defaults, **added, **fields}
@@ -202,7 +204,7 @@ def add_organisation(plan: Plan) -> None:
         plan.add_step(ImportVerdict.NEW, FROM_REGISTER, facts=comma_list(labels))
 
 
-def find_by_name(plan: Plan) -> OrganisationRecord | None:
+def find_by_name(plan: RowPlan) -> OrganisationRecord | None:
     """Find who is called so. Whoever has another number is another.
 
     Where AS or the like makes the difference, it is the same or not as somebody said, or a miss.
@@ -227,7 +229,9 @@ def find_by_name(plan: Plan) -> OrganisationRecord | None:
     return matches[0] if matches else None
 
 
-def in_stated_country(plan: Plan, namesakes: list[OrganisationRecord]) -> list[OrganisationRecord]:
+def in_stated_country(
+    plan: RowPlan, namesakes: list[OrganisationRecord]
+) -> list[OrganisationRecord]:
     """Return the namesakes in a row's country. With none there, the row could mean two things."""
     there = [each for each in namesakes if each.country == plan.values.fields["country"]]
     if not there:
@@ -236,7 +240,7 @@ def in_stated_country(plan: Plan, namesakes: list[OrganisationRecord]) -> list[O
     return there
 
 
-def refuse_merged_name(plan: Plan) -> None:
+def refuse_merged_name(plan: RowPlan) -> None:
     """Note that a row calls an organisation by the name of one that became a part of another."""
     for typed in plan.values.names:
         if name := plan.records.merged_names.get(organisation_key(typed)):
@@ -244,7 +248,7 @@ def refuse_merged_name(plan: Plan) -> None:
             return
 
 
-def plan_changes(plan: Plan, company: OrganisationRecord) -> None:
+def plan_changes(plan: RowPlan, company: OrganisationRecord) -> None:
     """See what a row says else of an organisation that is here."""
     fields = plan.values.fields
     for key in ORGANISATION_FACTS:
@@ -263,7 +267,7 @@ def plan_changes(plan: Plan, company: OrganisationRecord) -> None:
             plan.add_change(company.name, "country", company.country, after=fields["country"])
 
 
-def plan_person(plan: Plan, fields: Mapping[str, Any]) -> None:
+def plan_person(plan: RowPlan, fields: Mapping[str, Any]) -> None:
     """Find a person by the address, or make them; see what changes, and what they would be here."""
     if "email" not in fields:
         if "person_name" in fields and plan.company:
@@ -285,7 +289,7 @@ def plan_person(plan: Plan, fields: Mapping[str, Any]) -> None:
             plan_role(plan, plan.company, person)
 
 
-def leave_out_merged(plan: Plan, *, email: str, name: str) -> None:
+def leave_out_merged(plan: RowPlan, *, email: str, name: str) -> None:
     """Make no account anew that was merged; what the row says of an organisation still counts."""
     if plan.company:
         plan.add_step(ImportVerdict.SAME, MERGED_ADDRESS, email=email, name=name)
@@ -293,7 +297,7 @@ def leave_out_merged(plan: Plan, *, email: str, name: str) -> None:
         plan.add_error("email", Sentence(MERGED_ADDRESS, {"email": email, "name": name}))
 
 
-def add_person(plan: Plan, fields: Mapping[str, Any]) -> PersonPlan | None:
+def add_person(plan: RowPlan, fields: Mapping[str, Any]) -> PersonPlan | None:
     """Put a person together; the address of nobody in particular is the organisation's own."""
     own = plan.company.name if plan.company else ""
     facts = {key: fields.get(key, plan.defaults.get(key, "")) for key in PERSON_FACTS}
@@ -309,7 +313,9 @@ def add_person(plan: Plan, fields: Mapping[str, Any]) -> PersonPlan | None:
     return PersonPlan(record=record, facts=facts, fields=fields)
 
 
-def change_person(plan: Plan, record: PersonRecord, fields: Mapping[str, Any]) -> PersonPlan | None:
+def change_person(
+    plan: RowPlan, record: PersonRecord, fields: Mapping[str, Any]
+) -> PersonPlan | None:
     """See what a row says else of a person who is here; of another one at the same address, none.
 
     Whoever has signed in or chosen a password looks after their own name, phone and language.
@@ -335,7 +341,7 @@ def may_be_one(one: str, other: str) -> bool:
     return not ones or not others or ones[0] in others or others[0] in ones
 
 
-def usual_role(plan: Plan, company: OrganisationRecord) -> str:
+def usual_role(plan: RowPlan, company: OrganisationRecord) -> str:
     """Return the role of whoever the list gives none."""
     chosen = str(plan.defaults["role"])
     if chosen != FIRST:
@@ -352,7 +358,7 @@ def gives_acting_role(person: PersonPlan, company: OrganisationRecord) -> bool:
     return person.role is not None and person.role[0] in ACTING and not own
 
 
-def plan_role(plan: Plan, company: OrganisationRecord, person: PersonPlan) -> None:
+def plan_role(plan: RowPlan, company: OrganisationRecord, person: PersonPlan) -> None:
     """See what a person would be in the organisation."""
     had = company.roles.get(person.record.email)
     before, title_before = had or (None, "")

@@ -97,7 +97,7 @@ Settings = Mapping[str, Any]
 
 
 @dataclass(frozen=True, kw_only=True)
-class Finding:
+class RowFinding:
     """What is wrong with a row, and in which field if it is one."""
 
     field: str
@@ -124,7 +124,7 @@ class RowValues:
     number: int = 0
     fields: dict[str, Any] = field(default_factory=dict)
     people: list[dict[str, object]] = field(default_factory=list)
-    findings: list[Finding] = field(default_factory=list)
+    findings: list[RowFinding] = field(default_factory=list)
     notes: list[Sentence] = field(default_factory=list)
     is_total: bool = False
     states_country: bool = False  # else `fields` has the one chosen for the whole list
@@ -189,7 +189,7 @@ def read_cells(
             plain = whole_number(text if key in FREE_TEXT else normalize("NFKC", text))
             read = READERS[key](plain, settings) if key in READERS else read_line(plain, key)
         except Refused as wrong:
-            of.findings.append(Finding(field=key, reason=wrong.reason, typed=text))
+            of.findings.append(RowFinding(field=key, reason=wrong.reason, typed=text))
         else:
             if isinstance(read, ValueWithNote):
                 read, note = read

@@ -11,7 +11,7 @@ from portal.members.accounts.forms.fields import text_field
 from portal.members.memberships.forms.memberships import day_field
 from portal.members.memberships.queries import terms as terms_queries
 from portal.members.memberships.rules import periods
-from portal.members.memberships.service.terms import Terms
+from portal.members.memberships.service.terms import StatuteTerms
 from portal.models import (
     Membership,
     MembershipTier,
@@ -153,9 +153,9 @@ class TermsForm(Form):
         row = terms_queries.terms()
         return cls(obj=row, edited_version=row.version or 0)  # the defaults have no version
 
-    def terms(self) -> Terms:
+    def terms(self) -> StatuteTerms:
         """Return the answers as the service takes them."""
-        return Terms(
+        return StatuteTerms(
             grace_days=self.grace_days.data,
             reinstatement_months=self.reinstatement_months.data,
             resignation=self.resignation.data,

@@ -51,7 +51,7 @@ BY_NUMBER = Order(Membership.number, Membership.id)
 
 
 @dataclass(frozen=True, kw_only=True)
-class Count:
+class TierCount:
     """How many members a tier had; of more than are counted, that there were more."""
 
     tier: MembershipTier
@@ -214,13 +214,13 @@ def select_suspended(today: ColumnElement[date]) -> Select[UUID]:
     return select(rests.subquery())
 
 
-def counts(tiers: Sequence[MembershipTier], day: date) -> Sequence[Count]:
+def counts(tiers: Sequence[MembershipTier], day: date) -> Sequence[TierCount]:
     """Return how many members each tier had on a day; more than are counted are not told apart."""
     if not tiers:
         return ()
     parts = (select_count(n, tier, day) for n, tier in enumerate(tiers))
     members_by_tier = {n: members for n, members in db.session.execute(union_all(*parts))}
-    return [Count(tier=tier, members=members_by_tier[n]) for n, tier in enumerate(tiers)]
+    return [TierCount(tier=tier, members=members_by_tier[n]) for n, tier in enumerate(tiers)]
 
 
 def select_count(n: int, tier: MembershipTier, day: date) -> Select[int, int]:

@@ -15,7 +15,7 @@ from portal.platform.versions import require_version
 
 
 @dataclass(frozen=True, kw_only=True)
-class Terms:
+class StatuteTerms:
     """What the statutes say of membership."""
 
     grace_days: int
@@ -27,7 +27,7 @@ class Terms:
 
 
 def save_terms(
-    terms: Terms, *, version: int | None = None, actor: Actor, now: datetime
+    terms: StatuteTerms, *, version: int | None = None, actor: Actor, now: datetime
 ) -> MembershipTerms:
     """Save the terms of membership. They hold at once, for every membership."""
     if not policy.membership_staff(actor):

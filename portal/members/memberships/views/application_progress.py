@@ -30,7 +30,7 @@ OVER = (S.APPROVED, S.DECLINED, S.WITHDRAWN)
 
 
 @dataclass(frozen=True)
-class Stage:
+class ProgressStep:
     """One step of the way: done, current or todo."""
 
     label: str
@@ -50,13 +50,13 @@ def describe_next_step(row: MembershipApplication, *, now: datetime) -> Sentence
     return Sentence(NEXT[row.state], gaps)
 
 
-def stages(row: MembershipApplication) -> list[Stage]:
+def stages(row: MembershipApplication) -> list[ProgressStep]:
     """Return the steps of the way, each with whether it is behind, here or ahead."""
     over = row.state in OVER
     here = 0 if row.state is S.DRAFT else 3 if over else 2
     labels = [WRITTEN, SENT, THIRD.get(row.state, LOOKED_AT), row.state.label if over else ANSWER]
     return [
-        Stage(translate(label), step_status(number, here, over=row.state is S.APPROVED))
+        ProgressStep(translate(label), step_status(number, here, over=row.state is S.APPROVED))
         for number, label in enumerate(labels)
         if not (over and row.submitted_at is None and number in (1, 2))
     ]

@@ -48,7 +48,7 @@ class ClearingFunction(Protocol):
 
 
 @dataclass(frozen=True, kw_only=True)
-class Rule:
+class RetentionRule:
     """A retention rule. `nightly` rules run by themselves.
 
     `after` may have a gap for the years that the cluster keeps `notes` or `figures`.
@@ -110,9 +110,9 @@ def expiring_rows(
     label: str,
     after: str,
     because: str,
-) -> Rule:
+) -> RetentionRule:
     """Return the rule about rows that are removed some time after they are over, every night."""
-    return Rule(
+    return RetentionRule(
         key=key,
         label=label,
         after=after,
@@ -123,13 +123,13 @@ def expiring_rows(
     )
 
 
-def count_due(rule: Rule, *, now: datetime) -> int:
+def count_due(rule: RetentionRule, *, now: datetime) -> int:
     """Count what is due by a rule, at most so much."""
     some = rule.due(now=now).order_by(None).limit(MOST).subquery()
     return db.session.scalar(select(func.count()).select_from(some)) or 0
 
 
-def clear_batch(rule: Rule, *, now: datetime) -> int:
+def clear_batch(rule: RetentionRule, *, now: datetime) -> int:
     """Clear some of what is due by a rule. Return how much.
 
     The rows are locked as they are listed: of one that somebody is changing, the database waits

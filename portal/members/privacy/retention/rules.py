@@ -13,7 +13,7 @@ from portal.members.imports import service
 from portal.members.privacy import data_exports, inactive_accounts
 from portal.members.privacy.retention.batches import (
     NOT_NEEDED,
-    Rule,
+    RetentionRule,
     column_clearer,
     due_selector,
     empty_audit_notes,
@@ -120,7 +120,7 @@ def remove_aid(keys: Sequence[UUID], *, now: datetime) -> None:
 
 
 RULES = (
-    Rule(
+    RetentionRule(
         key="applications",
         label=N_("Applications for membership that were declined or withdrawn"),
         after=N_("12 months after the decision: answers, messages, reasons, addresses"),
@@ -141,7 +141,7 @@ RULES = (
         ),
         clear=empty_applications,
     ),
-    Rule(
+    RetentionRule(
         key="contact_notes",
         label=N_("Notes of talks with organisations"),
         after=N_("%(notes)s years after the talk"),
@@ -152,7 +152,7 @@ RULES = (
         ),
         clear=row_deleter(ContactNote.id),
     ),
-    Rule(
+    RetentionRule(
         key="mentor_notes",
         label=N_("Notes of times with mentors, and what was agreed there"),
         after=N_("%(notes)s years after they met. The hours stay"),
@@ -168,7 +168,7 @@ RULES = (
         ),
         clear=column_clearer(MentorSession.id, notes="", agreed="", staff_notes=""),
     ),
-    Rule(
+    RetentionRule(
         key="aid",
         label=N_("Aid that organisations were given"),
         after=N_("10 years after it was entered"),
@@ -180,7 +180,7 @@ RULES = (
         ),
         clear=remove_aid,
     ),
-    Rule(
+    RetentionRule(
         key="figures",
         label=N_("Figures that companies told"),
         after=N_("%(figures)s years after the day that they tell of"),
@@ -191,7 +191,7 @@ RULES = (
         ),
         clear=remove_figures,
     ),
-    Rule(
+    RetentionRule(
         key="report_lists",
         label=N_("The lists of companies in reports to funders"),
         after=N_("%(figures)s years after the first day of the report. Its totals stay"),
@@ -203,7 +203,7 @@ RULES = (
         ),
         clear=clear_lists,
     ),
-    Rule(
+    RetentionRule(
         key="enquiries",
         label=N_("Enquiries about membership that are answered or closed"),
         after=N_("12 months after the answer"),
@@ -215,7 +215,7 @@ RULES = (
         ),
         clear=row_deleter(MembershipEnquiry.id),
     ),
-    Rule(
+    RetentionRule(
         key="invitations",
         label=N_("Invitations to organisations that nobody accepted"),
         after=N_("12 months after they ran out"),
@@ -292,7 +292,7 @@ RULES = (
         after=N_("1 day after the count ended"),
         because=SAFETY,
     ),
-    Rule(
+    RetentionRule(
         key="letters",
         label=N_("The words of e-mails that were sent"),
         after=N_("90 days"),
@@ -306,7 +306,7 @@ RULES = (
         clear=column_clearer(OutgoingMail.id, text="", html="", calendar="", named=""),
         nightly=True,
     ),
-    Rule(
+    RetentionRule(
         key="letters_without_account",
         label=N_("E-mails to people without an account, with name and address"),
         after=N_("90 days"),
@@ -320,7 +320,7 @@ RULES = (
         clear=row_deleter(OutgoingMail.id),
         nightly=True,
     ),
-    Rule(
+    RetentionRule(
         key="unsent_letters",
         label=N_("E-mails that could not be sent"),
         after=N_("90 days"),
@@ -338,7 +338,7 @@ RULES = (
         after=N_("30 days"),
         because=NOT_NEEDED,
     ),
-    Rule(
+    RetentionRule(
         key="imports",
         label=N_("Rows of lists that were imported"),
         after=N_("30 days"),
@@ -355,7 +355,7 @@ RULES = (
         clear=forget_lists,
         nightly=True,
     ),
-    Rule(
+    RetentionRule(
         key="guests",
         label=N_("Who came to an event alone and without an account: names and addresses"),
         after=N_("90 days after the event"),
@@ -364,7 +364,7 @@ RULES = (
         clear=forget_guests,
         nightly=True,
     ),
-    Rule(
+    RetentionRule(
         key="programme_applications",
         label=N_("Applications to programmes that led to no place"),
         after=N_("The months that the programme says: all that was written. The numbers stay"),
@@ -373,7 +373,7 @@ RULES = (
         clear=clear_applications,
         nightly=True,
     ),
-    Rule(
+    RetentionRule(
         key="event_links",
         label=N_("Registrations for events that nobody confirmed"),
         after=N_("30 days"),
@@ -385,7 +385,7 @@ RULES = (
         clear=forget_unconfirmed,
         nightly=True,
     ),
-    Rule(
+    RetentionRule(
         key="copies",
         label=N_("Copies of people’s data"),
         after=N_("7 days"),
@@ -398,7 +398,7 @@ RULES = (
         clear=forget_copies,
         nightly=True,
     ),
-    Rule(
+    RetentionRule(
         key="dormant",
         label=N_("People who belong nowhere and were not here for long: asked by e-mail"),
         after=N_("24 months without signing in"),
@@ -406,7 +406,7 @@ RULES = (
         due=inactive_accounts.select_inactive,
         clear=inactive_accounts.ask_to_stay,
     ),
-    Rule(
+    RetentionRule(
         key="dormant_unanswered",
         label=N_("People who were asked and did not answer: their names and addresses"),
         after=N_("60 days after the letter, which holds for two years"),

@@ -79,7 +79,9 @@ def test_an_organisation_that_nobody_confirmed_advertises_to_nobody(
 
 def count_tries(number, limit, *names):
     """Count so many tries within an hour, as if somebody had made them."""
-    throttle.Table().incr(throttle.parse_limit(limit).key_for(*names), 3600, amount=number)
+    throttle.DatabaseStorage().incr(
+        throttle.parse_limit(limit).key_for(*names), 3600, amount=number
+    )
 
 
 def test_letters_to_one_address_and_forms_of_one_person_are_counted(app, browser, ticket, boss):

@@ -23,7 +23,7 @@ from portal.models import (
     Programme,
 )
 from portal.programmes.queries.report_figures import figures
-from portal.programmes.queries.report_sections import Period
+from portal.programmes.queries.report_sections import ReportPeriod
 from tests.support.spreadsheets import read_csv
 from tests.support.statements import recorded_statements
 
@@ -394,7 +394,7 @@ def test_a_figure_that_is_not_asked_any_more_counts_and_is_told_from_its_namesak
     assert names[0] in browser.response.text.replace("\u00a0", " ")
     programme_id = cohort.programme_id
     with app.app_context():
-        period = Period(date(2026, 1, 1), date(2027, 12, 31), today=date(2027, 12, 31))
+        period = ReportPeriod(date(2026, 1, 1), date(2027, 12, 31), today=date(2027, 12, 31))
         section = figures(db.session.get_one(Programme, programme_id), period)
     assert [each.name["nb"] for each in section.numbers] == [
         "Ansatte (spurt om fram til 2.\u00a0mars 2026)", "Ansatte",
