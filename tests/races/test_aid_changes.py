@@ -229,7 +229,7 @@ def test_a_ticket_is_changed_to_one_with_aid_while_the_company_changes(
     who, change = changing
     delegate = make.delegate(make.ticket(ticket_with_aid.event), **who)
     to_aid = deed(staff, ticket_changes.change_ticket, delegate, ticket_with_aid.id)
-    overlap(to_aid, change, after=(delegates, "add_change"))
+    overlap(to_aid, change, after=(ticket_changes, "add_change"))
     assert delegate.ticket == ticket_with_aid
     assert session.scalar(select(func.sum(AidEntry.cents))) == 30_00
 

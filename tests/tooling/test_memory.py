@@ -28,7 +28,7 @@ for _ in range(6):
 done.wait()
 print(resident_megabytes(os.getpid()) - before)
 """
-SERVE = "from portal.cli.serve import load; load(os.getppid())"
+SERVE = "from portal.cli.serve import load_app; load_app(os.getppid())"
 
 pytestmark = pytest.mark.skipif(platform.libc_ver()[0] != "glibc", reason="it is glibc's habit")
 

@@ -286,6 +286,14 @@ def end_participation(participation: Participation, form: EndForm) -> ResponseRe
         text = _("The company is out of the cohort again, and it is told. Its place is free.")
         flash_told(participation, text)
         return redirect(url_for(".cohort", id=participation.cohort_id))
+    release_place(participation, form)
+    return redirect_to_cohort(participation.id)
+
+
+def release_place(participation: Participation, form: EndForm) -> None:
+    """Put a company on the waiting list again, or end its participation."""
+    reason, texts = form.reason.data or "", form.reason_by_language()
+    actor, now = current_actor(), request_time()
     if form.waits_again and form.waits_again.data:
         came_by = participation.application
         service.return_to_waiting_list(
@@ -298,7 +306,6 @@ def end_participation(participation: Participation, form: EndForm) -> ResponseRe
             participation, reason=reason, by_language=texts, actor=actor, now=now
         )
         flash_told(participation, _("The participation has ended. Its place is free."))
-    return redirect_to_cohort(participation.id)
 
 
 @bp.route("/participations/<uuid:id>/readmit", methods=["GET", "POST"])
