@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, Select, exists, func, or_, select
+from sqlalchemy import ColumnElement, Row, Select, and_, exists, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, joinedload, raiseload
 
 from portal.core.errors import require_found
@@ -24,14 +24,17 @@ from portal.models import (
     CohortState,
     ConflictOfInterest,
     ConflictState,
+    JoinRequest,
     Participation,
     Person,
     PersonState,
     Programme,
+    RequestState,
     StaffRole,
 )
 from portal.platform.auth.roles import in_force, select_staff_ids
 from portal.platform.language import by_name
+from portal.platform.organisations import MERGE_REASON
 from portal.programmes.audit_actions import ProgrammeAction
 
 
@@ -163,13 +166,22 @@ def is_up_to(actor: Actor, *, now: datetime) -> ColumnElement[bool]:
 
 
 def select_places_of_managers(*, now: datetime) -> Select[UUID]:
-    """Select the participations of companies that their cohort's own manager belongs to."""
+    """Select the participations of companies that their cohort's own manager belongs to.
+
+    So does a manager whose role a merge ended, and who waits to join the company that was kept.
+    """
+    waits_to_join = exists().where(
+        JoinRequest.person_id == Affiliation.person_id,
+        JoinRequest.organisation_id == Affiliation.organisation_id,
+        JoinRequest.state == RequestState.OPEN,
+    )
+    is_merging = (Affiliation.reason == MERGE_REASON) & waits_to_join.correlate(Affiliation)
     return (
         select(Participation.id)
         .join(Participation.cohort)
         .join(Affiliation, Affiliation.person_id == Cohort.manager_id)
         .where(Affiliation.organisation_id == Participation.organisation_id)
-        .where(*in_force(Affiliation, now=now))
+        .where(and_(*in_force(Affiliation, now=now)) | is_merging)
         .correlate(None)
     )
 

@@ -5,6 +5,7 @@ from sqlalchemy import select
 
 from portal.models import AuditEvent, MentorSession, SessionState
 from tests.factories import days
+from tests.feature.governance.merges import merge_organisations
 from tests.feature.programmes.report_data import made
 from tests.feature.programmes.test_funder_reports import numbers
 from tests.support.browser import data_to_submit
@@ -166,6 +167,19 @@ def test_an_hour_of_the_manager_is_on_the_desk_of_colleagues(browser, make, coho
 def test_an_hour_of_the_managers_company_is_on_the_desk_of_colleagues(browser, make, cohort, hour):
     cohort.manager = make.staff("programmes")
     make.Affiliation(person=cohort.manager, organisation=hour.participation.organisation)
+    assert "meet the companies?" in browser.get("site.desk").text
+    browser.sign_in(cohort.manager)
+    assert "meet the companies?" not in browser.get("site.desk").text
+
+
+def test_it_stays_there_while_the_manager_waits_to_join_after_a_merge(
+    app, browser, session, make, cohort, hour
+):
+    cohort.manager = make.staff("programmes")
+    duplicate, survivor = hour.participation.organisation, make.Organisation()
+    make.colleague(survivor)
+    make.Affiliation(person=cohort.manager, organisation=duplicate)
+    merge_organisations(app, session, make, survivor, duplicate)
     assert "meet the companies?" in browser.get("site.desk").text
     browser.sign_in(cohort.manager)
     assert "meet the companies?" not in browser.get("site.desk").text
