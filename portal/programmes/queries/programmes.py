@@ -176,12 +176,14 @@ def select_places_of_managers(*, now: datetime) -> Select[UUID]:
         JoinRequest.state == RequestState.OPEN,
     )
     is_merging = (Affiliation.reason == MERGE_REASON) & waits_to_join.correlate(Affiliation)
+    # Follows from the join; without it SQLite reads every participation.
+    of_managers = Affiliation.person_id.in_(select(Cohort.manager_id).correlate(None))
     return (
         select(Participation.id)
         .join(Participation.cohort)
         .join(Affiliation, Affiliation.person_id == Cohort.manager_id)
         .where(Affiliation.organisation_id == Participation.organisation_id)
-        .where(and_(*in_force(Affiliation, now=now)) | is_merging)
+        .where(of_managers, and_(*in_force(Affiliation, now=now)) | is_merging)
         .correlate(None)
     )
 
