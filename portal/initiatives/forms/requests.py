@@ -218,12 +218,6 @@ class CorrectForm(VersionedForm, DeliverForm):
     )
 
 
-class DropQuestionForm(BlankForm):
-    """Which question is taken back."""
-
-    seen_version = SeenVersion()
-
-
 class RateForm(BlankForm):
     """How good it was."""
 

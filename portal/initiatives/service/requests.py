@@ -36,6 +36,7 @@ from portal.platform.versions import require_version
 ANSWERED = Sentence(N_("This request waits for no answer now."))
 NO_QUESTION = Sentence(N_("No question is open any more: it was answered or taken back."))
 ASKED_ANEW = Sentence(N_("Another question was asked meanwhile. Go back and read it first."))
+AGREED_MEANWHILE = Sentence(N_("The request was agreed meanwhile. Go back and read it first."))
 READ_LAST_QUESTION = Sentence(
     N_("The request has changed since you opened this page. Read the last question, then send.")
 )
@@ -259,8 +260,13 @@ def call_off(
     notify_company(request, letters.CALLED_OFF, text=reason, binding=was_offer, now=now)
 
 
-def withdraw_request(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
-    """Withdraw a request for the company."""
+def withdraw_request(
+    request: HelpRequest, *, version: int | None = None, actor: Actor, now: datetime
+) -> None:
+    """Withdraw a request for the company; an agreed one only from a page that showed it so."""
+    lock(request)
+    if request.state is HelpState.AGREED and version not in {None, request.version}:
+        raise Refused(AGREED_MEANWHILE)
     people = queries.people_who_work_on(request, now=now)
     was_offer = request.state is HelpState.OFFERED
     step = close_request(request, "withdraw", reason="", actor=actor, now=now)

@@ -12,9 +12,9 @@ from portal.initiatives.forms.requests import (
     CallOffForm,
     CorrectForm,
     DeliverForm,
-    DropQuestionForm,
     RateForm,
     ReplyForm,
+    RequestForm,
     TakeForm,
 )
 from portal.initiatives.queries import requests as queries
@@ -216,8 +216,8 @@ def reply(help_request: HelpRequest, form: ReplyForm) -> ResponseReturnValue:
 
 
 @bp.post("/requests/<uuid:id>/drop-question")
-@allows(policy.answers_request, on=queries.help_request, form=DropQuestionForm)
-def drop_question(help_request: HelpRequest, form: DropQuestionForm) -> ResponseReturnValue:
+@allows(policy.answers_request, on=queries.help_request, form=RequestForm)
+def drop_question(help_request: HelpRequest, form: RequestForm) -> ResponseReturnValue:
     """Take back a question, and go on to the answer."""
     if not form.accepted:
         return back_to(help_request)
@@ -239,10 +239,13 @@ def take(help_request: HelpRequest, form: TakeForm) -> ResponseReturnValue:
 
 
 @bp.post("/requests/<uuid:id>/withdraw")
-@allows(policy.is_of_requester, on=queries.help_request)
-def withdraw(help_request: HelpRequest) -> ResponseReturnValue:
+@allows(policy.is_of_requester, on=queries.help_request, form=RequestForm)
+def withdraw(help_request: HelpRequest, form: RequestForm) -> ResponseReturnValue:
     """Withdraw a request for the company."""
-    service.withdraw_request(help_request, actor=current_actor(), now=request_time())
+    if not form.accepted:
+        return back_to(help_request)
+    version, now = form.seen_version.data, request_time()
+    service.withdraw_request(help_request, version=version, actor=current_actor(), now=now)
     flash(_("It is withdrawn, and they know."))
     return back_to(help_request)
 

@@ -5,7 +5,15 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
-from portal.models import AidEntry, BenefitUse, HelpState, InitiativePartner, OutgoingMail, VatCode
+from portal.models import (
+    AidEntry,
+    BenefitUse,
+    HelpState,
+    InitiativePartner,
+    LoginSession,
+    OutgoingMail,
+    VatCode,
+)
 from tests.feature.initiatives.request_steps import NOW, answer, ask, only
 from tests.support.browser import data_to_submit
 
@@ -294,3 +302,47 @@ def test_a_reply_with_a_mistake_is_shown_when_its_question_was_taken_back(
     page = another_browser.send("initiatives.reply", typed, id=questioned.id, expect=422)
     assert "What you wrote was not sent" in page.main.text
     assert "Ten thousand." in page.main.text
+
+
+def test_a_reply_kept_over_a_sign_in_is_shown_when_its_question_was_taken_back(
+    browser, another_browser, session, questioned
+):
+    page = another_browser.get("initiatives.help_request", id=questioned.id)
+    form = page.select_one("[action$=reply]")
+    typed = data_to_submit(form) | {"text": "Ten thousand pictures."}
+    for login in session.scalars(select(LoginSession).filter_by(person_id=questioned.asked_by.id)):
+        login.ended_at, login.end_reason = NOW, "ended"
+    another_browser.open("POST", form["action"], data=typed, expect=401)
+    browser.press("initiatives.help_request", "Take back the question", id=questioned.id)
+    another_browser.sign_in(questioned.asked_by, now=NOW)
+    kept = another_browser.get("members.unsent").select_one("form:has([name=shown_again])")
+    page = another_browser.open("POST", kept["action"], data=data_to_submit(kept), expect=200)
+    assert "Ten thousand pictures." in page.main.text
+
+
+def withdrawal(company, request):
+    page = company.get("initiatives.help_request", id=request.id)
+    return data_to_submit(page.select_one("[action$=withdraw]")) | {"ask_question": ""}
+
+
+def test_an_old_page_withdraws_nothing_that_was_agreed_meanwhile(
+    browser, another_browser, questioned, expert
+):
+    reply(another_browser, questioned, "All of them.")
+    old = withdrawal(another_browser, questioned)
+    answer(browser, questioned, expert.person)
+    page = another_browser.send("initiatives.withdraw", old, id=questioned.id, expect=409)
+    assert "was agreed meanwhile" in page.main.text
+    assert questioned.state is HelpState.AGREED
+    fresh = withdrawal(another_browser, questioned)
+    another_browser.send("initiatives.withdraw", fresh, id=questioned.id)
+    assert questioned.state is HelpState.WITHDRAWN
+
+
+def test_an_old_page_withdraws_a_request_that_is_still_unanswered(
+    browser, another_browser, questioned
+):
+    old = withdrawal(another_browser, questioned)
+    browser.press("initiatives.help_request", "Take back the question", id=questioned.id)
+    another_browser.send("initiatives.withdraw", old, id=questioned.id)
+    assert questioned.state is HelpState.WITHDRAWN
