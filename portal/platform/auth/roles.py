@@ -16,6 +16,7 @@ from sqlalchemy import (
     CompoundSelect,
     Select,
     SQLColumnExpression,
+    and_,
     bindparam,
     case,
     exists,
@@ -29,6 +30,7 @@ from sqlalchemy.orm import QueryableAttribute
 from portal.models import (
     Affiliation,
     AffiliationRole,
+    AnySelect,
     AssessmentExpert,
     Body,
     BodyKind,
@@ -60,6 +62,11 @@ PERSON: BindParameter[UUID] = bindparam("person_id", type_=Affiliation.person_id
 NOW: BindParameter[datetime] = bindparam("now", type_=Affiliation.starts_at.type)
 TODAY: BindParameter[date] = bindparam("today", type_=Membership.ends_on.type)
 GRACE_SINCE: BindParameter[date] = bindparam("grace_since", type_=Membership.ends_on.type)
+#: True of an affiliation's organisation, and of those that were merged into it.
+IS_OR_WAS_MERGED_INTO = or_(
+    Organisation.id == Affiliation.organisation_id,
+    Organisation.merged_into_id == Affiliation.organisation_id,
+)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -88,6 +95,25 @@ def select_staff_ids(role: StaffRole | None = None, *, now: datetime) -> Select[
     """Select who is of the staff at a moment; given a role, its holders and the administrators."""
     staff = select(StaffGrant.person_id).where(*in_force(StaffGrant, now=now))
     return staff.where(StaffGrant.role.in_((role, StaffRole.ADMINISTRATOR))) if role else staff
+
+
+def select_insiders(*columns: Any, now: datetime) -> AnySelect:
+    """Select from affiliations and the organisations that they make somebody's own.
+
+    As in `Actor.is_own`, what was merged into an organisation is part of it, and a role that a
+    merge ended counts while its holder waits to join the organisation that was kept.
+    """
+    waits_to_join = exists().where(
+        JoinRequest.person_id == Affiliation.person_id,
+        JoinRequest.organisation_id == Affiliation.organisation_id,
+        JoinRequest.state == RequestState.OPEN,
+    )
+    is_merging = (Affiliation.reason == MERGE_REASON) & waits_to_join.correlate(Affiliation)
+    return (
+        select(*columns)
+        .join_from(Affiliation, Organisation, IS_OR_WAS_MERGED_INTO)
+        .where(and_(*in_force(Affiliation, now=now)) | is_merging)
+    )
 
 
 def represents_member(
@@ -192,11 +218,7 @@ MERGED = (
 MERGING = (
     select(Organisation.id)
     .join_from(Affiliation, JoinRequest, JoinRequest.organisation_id == Affiliation.organisation_id)
-    .join(
-        Organisation,
-        (Organisation.id == Affiliation.organisation_id)
-        | (Organisation.merged_into_id == Affiliation.organisation_id),
-    )
+    .join(Organisation, IS_OR_WAS_MERGED_INTO)
     .where(Affiliation.person_id == PERSON, Affiliation.reason == MERGE_REASON)
     .where(JoinRequest.person_id == PERSON, JoinRequest.state == RequestState.OPEN)
 )

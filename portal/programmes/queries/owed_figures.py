@@ -23,7 +23,7 @@ from portal.models import (
 )
 from portal.models.base import is_one_of
 from portal.platform import cluster
-from portal.platform.auth.roles import in_force
+from portal.platform.auth.roles import select_insiders
 from portal.programmes.queries.figure_requests import AT_ONCE, CALL, RULES, UNANSWERED, is_replaced
 from portal.programmes.queries.portfolio_scope import is_forgotten
 from portal.programmes.queries.programmes import is_up_to, select_cohorts_in_charge
@@ -95,11 +95,11 @@ def select_answers_on_desk(actor: Actor, *, now: datetime) -> Subquery:
         .where(is_up_to(actor, now=now))
     )
     is_in_charge = Call.cohort_id.in_(select_cohorts_in_charge(actor, now=now))
-    is_managers_company = exists().where(
-        Cohort.id == Call.cohort_id,
-        Affiliation.person_id == Cohort.manager_id,
-        Affiliation.organisation_id == FigureRequest.organisation_id,
-        *in_force(Affiliation, now=now),
+    is_managers_company = (
+        select_insiders(Affiliation.id, now=now)
+        .join(Cohort, Cohort.manager_id == Affiliation.person_id)
+        .where(Cohort.id == Call.cohort_id, Organisation.id == FigureRequest.organisation_id)
+        .exists()
     )
     of_applicants = (
         unread.add_columns(Call.cohort_id)

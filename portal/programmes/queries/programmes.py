@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, Select, and_, exists, func, or_, select
+from sqlalchemy import ColumnElement, Row, Select, exists, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, joinedload, raiseload
 
 from portal.core.errors import require_found
@@ -24,17 +24,15 @@ from portal.models import (
     CohortState,
     ConflictOfInterest,
     ConflictState,
-    JoinRequest,
+    Organisation,
     Participation,
     Person,
     PersonState,
     Programme,
-    RequestState,
     StaffRole,
 )
-from portal.platform.auth.roles import in_force, select_staff_ids
+from portal.platform.auth.roles import select_insiders, select_staff_ids
 from portal.platform.language import by_name
-from portal.platform.organisations import MERGE_REASON
 from portal.programmes.audit_actions import ProgrammeAction
 
 
@@ -166,24 +164,14 @@ def is_up_to(actor: Actor, *, now: datetime) -> ColumnElement[bool]:
 
 
 def select_places_of_managers(*, now: datetime) -> Select[UUID]:
-    """Select the participations of companies that their cohort's own manager belongs to.
-
-    So does a manager whose role a merge ended, and who waits to join the company that was kept.
-    """
-    waits_to_join = exists().where(
-        JoinRequest.person_id == Affiliation.person_id,
-        JoinRequest.organisation_id == Affiliation.organisation_id,
-        JoinRequest.state == RequestState.OPEN,
-    )
-    is_merging = (Affiliation.reason == MERGE_REASON) & waits_to_join.correlate(Affiliation)
+    """Select the participations of companies that their cohort's own manager belongs to."""
     # Follows from the join; without it SQLite reads every participation.
     of_managers = Affiliation.person_id.in_(select(Cohort.manager_id).correlate(None))
     return (
-        select(Participation.id)
+        select_insiders(Participation.id, now=now)
+        .join(Participation, Participation.organisation_id == Organisation.id)
         .join(Participation.cohort)
-        .join(Affiliation, Affiliation.person_id == Cohort.manager_id)
-        .where(Affiliation.organisation_id == Participation.organisation_id)
-        .where(of_managers, and_(*in_force(Affiliation, now=now)) | is_merging)
+        .where(Cohort.manager_id == Affiliation.person_id, of_managers)
         .correlate(None)
     )
 
@@ -227,9 +215,7 @@ def responsible_staff(
         )
         team, outside = team.where(Person.id.not_in(kept_out)), about.organisation_id
     if outside is not None:
-        inside = select(Affiliation.person_id).where(
-            Affiliation.organisation_id == outside, *in_force(Affiliation, now=now)
-        )
+        inside = select_insiders(Affiliation.person_id, now=now).where(Organisation.id == outside)
         team = team.where(Person.id.not_in(inside))
     people = db.session.scalars(team).all()
     return [person for person in people if person.id == responsible_id] or people

@@ -21,6 +21,7 @@ from portal.platform.database import transaction
 from portal.programmes.service.figure_requests import ask_for_call
 from portal.programmes.service.support import notify_postponement
 from tests.factories.base import days
+from tests.feature.governance.merges import merge_organisations
 
 
 def answer_figures(make, place):
@@ -103,6 +104,44 @@ def test_what_the_managers_own_company_hands_in_goes_to_the_others(browser, sess
     browser.sign_in(make.colleague(place.organisation, "administrator"))
     browser.fill("programmes.hand_in", {"evidence": "A signed contract."}, id=milestone.id)
     assert session.scalars(select(OutgoingMail.recipient)).all() == [other.email]
+
+
+@pytest.mark.both_databases
+def test_a_hand_in_goes_to_the_others_while_a_merge_leaves_the_manager_waiting(
+    app, browser, session, make, team
+):
+    cohort = make.Cohort(state=CohortState.RUNNING, manager=team)
+    place = make.Participation(cohort=cohort, state=ParticipationState.ACTIVE)
+    milestone, other = make.Milestone(participation=place), make.staff("programmes")
+    make.Affiliation(person=team, organisation=place.organisation)
+    survivor = make.Organisation()
+    founder = make.colleague(survivor, "administrator")
+    merge_organisations(app, session, make, survivor, place.organisation)
+    earlier = session.scalars(select(OutgoingMail.id)).all()
+    browser.sign_in(founder)
+    browser.fill("programmes.hand_in", {"evidence": "A signed contract."}, id=milestone.id)
+    new = select(OutgoingMail.recipient).where(OutgoingMail.id.not_in(earlier))
+    assert session.scalars(new).all() == [other.email]
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("waits", [True, False])
+def test_a_place_that_stayed_with_a_merged_company_of_the_managers_is_up_to_the_others(
+    app, browser, session, make, team, waits
+):
+    cohort = make.Cohort(state=CohortState.RUNNING, manager=team)
+    left = {"state": ParticipationState.LEFT_EARLY, "left_on": days(-5).date()}
+    place = make.Participation(cohort=cohort, joined_on=days(-30).date(), **left)
+    leave_aid_unused(make, place)
+    duplicate = place.organisation
+    survivor = make.Participation(cohort=cohort, state=ParticipationState.ACTIVE).organisation
+    make.colleague(survivor)
+    make.Affiliation(person=team, organisation=duplicate if waits else survivor)
+    merge_organisations(app, session, make, survivor, duplicate)
+    browser.sign_in(make.staff("programmes"))
+    assert "not use of its aid?" in browser.get("site.desk").text
+    browser.sign_in(team)
+    assert "not use of its aid?" not in browser.get("site.desk").text
 
 
 def answer_no_letter(make, place):

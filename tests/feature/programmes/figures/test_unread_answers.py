@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 
 from portal.models import ApplicationState, CohortState, FigureRequestState
+from tests.feature.governance.merges import merge_organisations
 from tests.feature.programmes.figures.conftest import FIRST
 from tests.support.browser import data_to_submit
 
@@ -131,6 +132,20 @@ def test_the_team_reads_an_applicants_answer_once_the_manager_has_left_a_past_co
     assert "Read the figures" not in browser.get("site.desk").text
     cohort.state = CohortState.COMPLETED
     assert "Read the figures" in browser.get("site.desk").text
+
+
+@pytest.mark.both_databases
+def test_the_team_reads_an_applicants_answer_while_a_merge_leaves_the_manager_waiting(
+    app, browser, session, make, team, of_applicant
+):
+    duplicate, survivor = of_applicant.organisation, make.Organisation()
+    make.colleague(survivor)
+    make.Affiliation(person=team, organisation=duplicate)
+    merge_organisations(app, session, make, survivor, duplicate)
+    browser.sign_in(make.staff("programmes"))
+    assert "Read the figures" in browser.get("site.desk").text
+    browser.sign_in(team)
+    assert "Read the figures" not in browser.get("site.desk").text
 
 
 def test_accepted_figures_are_found_on_the_application(browser, team, of_applicant):
