@@ -48,5 +48,5 @@ def registers_notice(actor: Actor, notice: AidNotice) -> bool:
 
 def judges_link(actor: Actor, link: ControlLink) -> bool:
     """The programme team, except about an organisation of their own."""
-    own = actor.belongs_to(link.parent_id) or actor.belongs_to(link.child_id)
+    own = actor.is_own(link.parent_id) or actor.is_own(link.child_id)
     return manages_ledger(actor) and not own

@@ -64,9 +64,8 @@ def requests_help(actor: Actor, _item: CatalogueItem) -> bool:
 
 def answers_request(actor: Actor, request: HelpRequest) -> bool:
     """Those who were asked, and the programme team, but not for an organisation of their own."""
-    return works_in_initiative(actor, request.item.initiative) and not actor.belongs_to(
-        request.organisation_id
-    )
+    is_asked = works_in_initiative(actor, request.item.initiative)
+    return is_asked and not actor.is_own(request.organisation_id)
 
 
 def is_of_requester(actor: Actor, request: HelpRequest) -> bool:

@@ -71,17 +71,17 @@ def tasks_of_staff(actor: Actor, *, now: datetime) -> Iterator[TaskQuery]:
     if policy.membership_staff(actor):
         is_of_others = actor.is_outside(Organisation.id)
         yield join_requests().where(JoinRequest.person_id != actor.id)
-        yield select_unconfirmed(actor.id)
+        yield select_unconfirmed().where(is_of_others)
         yield enquiries(actor.id)
-        yield pending_applications.select_to_decide(actor.id)
+        yield pending_applications.select_to_decide(actor.id).where(is_of_others)
         yield staff_tasks.select_successions()
         yield staff_tasks.select_proposals().where(is_of_others)
         yield staff_tasks.select_register_news().where(is_of_others)
         yield staff_tasks.select_merges(actor.id, of_staff=policy.administrator(actor))
         yield open_requests.select_open_requests(actor.id)
         yield domain_tasks.select_unverified().where(is_of_others)
-        yield proposed_exclusions.select_to_decide(actor.id)
-        yield pending_tier_requests.select_to_answer(actor.id)
+        yield proposed_exclusions.select_to_decide(actor.id).where(is_of_others)
+        yield pending_tier_requests.select_to_answer(actor.id).where(is_of_others)
         yield renewals.select_due(now=now)
         yield import_queries.select_to_confirm(actor.id)
         yield import_queries.select_to_invite(now=now)
@@ -134,14 +134,11 @@ def first_of(part: TaskQuery) -> TaskQuery:
     return select(part.limit(MOST).subquery())
 
 
-def select_unconfirmed(person_id: UUID) -> TaskQuery:
-    """Select the organisations that nobody confirmed, not one's own, nor one that all have left.
+def select_unconfirmed() -> TaskQuery:
+    """Select the organisations that nobody confirmed, but none that all have left.
 
     The newest come first: one that is never confirmed must not keep them off the desk.
     """
-    own = select(Affiliation.organisation_id).where(
-        Affiliation.person_id == person_id, Affiliation.ends_at.is_(None)
-    )
     had_people = exists().where(Affiliation.organisation_id == Organisation.id)
     return (
         select(
@@ -154,7 +151,6 @@ def select_unconfirmed(person_id: UUID) -> TaskQuery:
         .where(
             Organisation.confirmed_at.is_(None),
             Organisation.merged_into_id.is_(None),
-            Organisation.id.not_in(own),
             ~had_people | had_people.where(Affiliation.ends_at.is_(None)),
         )
         .order_by(Organisation.created_at.desc())

@@ -6,9 +6,9 @@ from uuid import UUID
 from sqlalchemy import select
 
 from portal.extensions import db
-from portal.models import Affiliation, Person, StaffGrant, StaffRole
+from portal.models import Affiliation, Organisation, Person, StaffGrant, StaffRole
 from portal.models.members.people import is_notified
-from portal.platform.auth.roles import in_force
+from portal.platform.auth.roles import in_force, select_insiders
 
 
 def people_who_work_on(
@@ -20,7 +20,7 @@ def people_who_work_on(
     """
     people = select(Person).where(Person.id != but, *is_notified())
     if outside:
-        inside = select(Affiliation.person_id).filter_by(organisation_id=outside, ends_at=None)
+        inside = select_insiders(Affiliation.person_id, now=now).where(Organisation.id == outside)
         people = people.where(Person.id.not_in(inside))
     for each in (role, StaffRole.ADMINISTRATOR):
         granted = select(StaffGrant.person_id).where(

@@ -222,7 +222,7 @@ def enter_lines(
     if twice := doubles.entered_with_place(new):
         raise Mistake("lines", WrongLine(twice[0].line, "place", twice[0].granted_on).reason)
     for each in new:
-        if actor.belongs_to(each.organisation.id):
+        if actor.is_own(each.organisation.id):
             raise Mistake("lines", Sentence(OWN, {"company": each.organisation.display_name}))
         enter_earlier_aid(
             each.organisation, AidValue.of(each.amount, each.currency, on=each.granted_on),

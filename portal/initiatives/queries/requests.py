@@ -58,6 +58,7 @@ from portal.models import (
 )
 from portal.models.members.addresses import is_reachable
 from portal.models.members.people import is_notified
+from portal.platform.auth.roles import select_insiders
 from portal.platform.cluster import day_of
 from portal.platform.organisations import (
     people_or_representatives,
@@ -269,13 +270,16 @@ def has_requests(initiative: Initiative, states: Collection[HelpState] = tuple(H
 def may_answer(
     initiative_id: UUID | SQLColumnExpression[UUID | None],
     organisation_id: UUID | SQLColumnExpression[UUID | None],
+    *,
+    now: datetime,
 ) -> tuple[ColumnElement[bool], ...]:
     """Return the condition for people of an initiative who do not belong to whoever asks it."""
     own = (
-        exists()
+        select_insiders(Affiliation.id, now=now)
         .where(Affiliation.person_id == InitiativePerson.person_id)
-        .where(Affiliation.organisation_id == organisation_id, Affiliation.ends_at.is_(None))
+        .where(Organisation.id == organisation_id)
         .correlate(InitiativePerson, HelpRequest)  # also what lies further out than the person
+        .exists()
     )
     return (
         InitiativePerson.initiative_id == initiative_id, InitiativePerson.ended_at.is_(None), ~own
@@ -287,7 +291,7 @@ def people_who_answer(request: HelpRequest, *, now: datetime) -> Sequence[Person
     if request.item.initiative_id is None:
         return programme_team(outside=request.organisation_id, now=now)
     works = select(InitiativePerson.person_id).where(
-        *may_answer(request.item.initiative_id, request.organisation_id)
+        *may_answer(request.item.initiative_id, request.organisation_id, now=now)
     )
     query = select(Person).where(Person.id.in_(works), *is_notified(), is_reachable())
     return db.session.scalars(query.order_by(Person.id).limit(50)).all() or programme_team(
@@ -411,7 +415,7 @@ def select_requests_to_handle(actor: Actor, *, today: date, now: datetime) -> An
         return query.where(waits, mine)
     late = and_(HelpRequest.state == HelpState.ASKED, HelpRequest.due_on < today)
     manned = exists().where(
-        *may_answer(CatalogueItem.initiative_id, HelpRequest.organisation_id),
+        *may_answer(CatalogueItem.initiative_id, HelpRequest.organisation_id, now=now),
         Person.id == InitiativePerson.person_id,
         *is_notified(),
         is_reachable(),

@@ -36,4 +36,4 @@ def is_own_matter(plan: RowPlan, *, actor: Actor) -> bool:
     is_confirmed = plan.company and not plan.company.unconfirmed_name
     renames = is_confirmed and plan.facts.keys() & NAMES
     decides = renames or plan.number or plan.periods or plan.ends_on or changes_invoices
-    return bool(decides) and actor.belongs_to(id)
+    return bool(decides) and actor.is_own(id)

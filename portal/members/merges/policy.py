@@ -18,7 +18,7 @@ def is_party(actor: Actor, row: MergeRecord) -> bool:
     """Whoever is one of the two, or belongs to one of them."""
     organisations = (row.kept_organisation_id, row.lost_organisation_id)
     people = (row.kept_person_id, row.lost_person_id)
-    return actor.id in people or any(actor.belongs_to(id) for id in organisations if id)
+    return actor.id in people or any(actor.is_own(id) for id in organisations if id)
 
 
 def may_propose(actor: Actor, row: MergeRecord) -> bool:

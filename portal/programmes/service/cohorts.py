@@ -93,7 +93,7 @@ def admit_company(
     It takes part from `joined_on`, else from today, or from the start of a cohort that is past.
     What its place brings has to fit under the ceiling, as when a place is offered.
     """
-    if not policy.manages_programme(actor, cohort) or actor.belongs_to(organisation.id):
+    if not policy.manages_programme(actor, cohort) or actor.is_own(organisation.id):
         raise NotAllowed
     require_unmerged(organisation.id)
     waiting = queries.lock_waiting_applications(cohort.id, organisation.id)

@@ -47,7 +47,7 @@ def extend_deadline(
     """Give an organisation more time to apply. A draft that was not sent in time opens again."""
     if not policy.runs_programmes(actor):
         raise NotAllowed
-    if actor.belongs_to(organisation.id):
+    if actor.is_own(organisation.id):
         raise NotAllowed(OWN)
     lock(call, shared=True)
     lock_organisation(organisation.id)

@@ -103,7 +103,7 @@ def select_applications(filters: ApplicationFilter, *, actor: Actor, now: dateti
         .outerjoin(Handler, (Handler.id == MembershipApplication.handler_id) & is_named)
         .where(
             *in_state(filters.show, now=now),
-            MembershipApplication.organisation_id.not_in(actor.organisation_ids),
+            actor.is_outside(MembershipApplication.organisation_id),
         )
     )
     if filters.whose == MINE:

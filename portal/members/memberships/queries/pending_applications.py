@@ -25,12 +25,9 @@ DECIDE = "decide"
 def select_to_decide(person_id: UUID) -> TaskQuery:
     """Select what somebody of the staff has to answer: theirs, nobody's, or what needs a second.
 
-    What was promised first comes first. Nobody decides about an organisation of their own. One
-    whose handler has left the staff, is blocked or has joined the applicant is nobody's.
+    What was promised first comes first. One whose handler has left the staff, is blocked or has
+    joined the applicant is nobody's.
     """
-    own = select(Affiliation.organisation_id).where(
-        Affiliation.person_id == person_id, Affiliation.ends_at.is_(None)
-    )
     colleagues = select_colleagues(person_id)
     first, handler = MembershipApplication.first_approved_by_id, MembershipApplication.handler_id
     has_joined = exists().where(
@@ -53,7 +50,6 @@ def select_to_decide(person_id: UUID) -> TaskQuery:
                 first.is_(None) & (handler.is_(None) | handler.not_in(colleagues) | has_joined),
                 first != person_id,
             ),
-            MembershipApplication.organisation_id.not_in(own),
         )
         .order_by(MembershipApplication.promised_at)
     )

@@ -5,16 +5,13 @@ from uuid import UUID
 from sqlalchemy import literal, or_, select
 
 from portal.members.desk_query import TaskQuery
-from portal.models import Affiliation, Membership, Organisation, TierRequest, TierRequestState
+from portal.models import Membership, Organisation, TierRequest, TierRequestState
 
 WISH = "wish"
 
 
 def select_to_answer(person_id: UUID) -> TaskQuery:
-    """Select what members ask for, the oldest first: of those who stay, and not of one's own."""
-    own = select(Affiliation.organisation_id).where(
-        Affiliation.person_id == person_id, Affiliation.ends_at.is_(None)
-    )
+    """Select what members ask for, the oldest first: of those who stay."""
     first = TierRequest.first_approved_by_id
     return (
         select(
@@ -30,7 +27,6 @@ def select_to_answer(person_id: UUID) -> TaskQuery:
             TierRequest.state == TierRequestState.ASKED,
             Membership.ends_on.is_(None),
             or_(first.is_(None), first != person_id),
-            Membership.organisation_id.not_in(own),
         )
         .order_by(TierRequest.created_at)
     )

@@ -6,7 +6,6 @@ from sqlalchemy import exists, literal, or_, select
 
 from portal.members.desk_query import TaskQuery
 from portal.models import (
-    Affiliation,
     Exclusion,
     ExclusionState,
     Membership,
@@ -18,10 +17,7 @@ EXCLUDE = "exclude"
 
 
 def select_to_decide(person_id: UUID) -> TaskQuery:
-    """Select the exclusions that somebody may decide, the oldest first; not of one's own."""
-    own = select(Affiliation.organisation_id).where(
-        Affiliation.person_id == person_id, Affiliation.ends_at.is_(None)
-    )
+    """Select the exclusions that somebody may decide, the oldest first."""
     one_decides = exists().where(MembershipTerms.two_exclude.is_(False))
     return (
         select(
@@ -36,7 +32,6 @@ def select_to_decide(person_id: UUID) -> TaskQuery:
         .where(
             Exclusion.state == ExclusionState.PROPOSED,
             or_(Exclusion.proposed_by_id != person_id, one_decides),
-            Membership.organisation_id.not_in(own),
         )
         .order_by(Exclusion.created_at)
     )

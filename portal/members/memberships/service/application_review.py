@@ -63,7 +63,7 @@ BEFORE_TODAY = Sentence(N_("A membership begins today at the earliest."))
 
 def require_handler(row: MembershipApplication, *, actor: Actor) -> None:
     """Let nobody decide about their own organisation, and nobody but staff at all."""
-    if actor.is_staff_of_any and actor.belongs_to(row.organisation_id):
+    if actor.is_staff_of_any and actor.is_own(row.organisation_id):
         raise NotAllowed(OWN)
     if not policy.handles_application(actor, row):
         raise NotAllowed

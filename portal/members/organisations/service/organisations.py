@@ -285,7 +285,7 @@ def confirm_organisation(
         raise Refused(CONFIRMED)
     if not organisations_policy.confirms_organisation(actor, row):
         raise NotAllowed
-    if actor.belongs_to(row.id):
+    if actor.is_own(row.id):
         raise Refused(OWN)
     if seen and seen != fingerprint(row):
         raise Refused(RENAMED)
