@@ -154,7 +154,7 @@ def flash_told(help_request: HelpRequest, text: str) -> None:
 def call_off(help_request: HelpRequest, form: CallOffForm) -> ResponseReturnValue:
     """Call off a request that was promised or questioned, and say why."""
     if is_shut(help_request, "call_off", form):
-        return back_to(help_request)
+        return render_request(help_request, form) if form.is_submitted() else back_to(help_request)
     if not form.accepted:
         messages = queries.messages(help_request)
         return form.page("initiatives/call_off.html", help_request=help_request, messages=messages)

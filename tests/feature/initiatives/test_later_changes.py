@@ -320,6 +320,20 @@ def test_a_reply_kept_over_a_sign_in_is_shown_when_its_question_was_taken_back(
     assert "Ten thousand pictures." in page.main.text
 
 
+@pytest.mark.parametrize(
+    ("more", "status"), [({"shown_again": ""}, 200), ({"reason": "We waited. " * 300}, 422)]
+)
+def test_a_reason_for_calling_off_is_shown_when_the_company_replied_meanwhile(
+    browser, another_browser, questioned, more, status
+):
+    reply(another_browser, questioned, "All of them.")
+    typed = {"reason": "We waited."} | more
+    page = browser.send("initiatives.call_off", typed, id=questioned.id, expect=status)
+    assert "What you wrote was not sent" in page.main.text
+    assert "We waited." in page.main.text
+    assert questioned.state is HelpState.ASKED
+
+
 def withdrawal(company, request):
     page = company.get("initiatives.help_request", id=request.id)
     return data_to_submit(page.select_one("[action$=withdraw]")) | {"ask_question": ""}
