@@ -90,6 +90,11 @@ class Actor:
         return tuple(standing.organisation_id for standing in self.standings)
 
     @property
+    def own_ids(self) -> tuple[UUID, ...]:
+        """Their organisations, with those that a merge ties them to: not for them to judge."""
+        return (*self.organisation_ids, *self.merged_ids)
+
+    @property
     def member_ids(self) -> tuple[UUID, ...]:
         """Those of their organisations that are members in good standing."""
         return tuple(each.organisation_id for each in self.standings if each.member)
@@ -100,11 +105,11 @@ class Actor:
 
     def is_outside(self, organisation_id: QueryableAttribute[UUID]) -> ColumnElement[bool]:
         """Return what is true of a column where it holds no organisation of this person's."""
-        return organisation_id.not_in((*self.organisation_ids, *self.merged_ids))
+        return organisation_id.not_in(self.own_ids)
 
     def is_own(self, organisation_id: UUID | None) -> bool:
         """Whether an organisation is this person's, or a part of it now: not for them to judge."""
-        return self.belongs_to(organisation_id) or organisation_id in self.merged_ids
+        return organisation_id in self.own_ids
 
     @property
     def represented_ids(self) -> tuple[UUID, ...]:

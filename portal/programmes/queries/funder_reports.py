@@ -138,7 +138,7 @@ def closed_records(*, actor: Actor) -> Collection[str]:
     That is applications that a conflict of interest keeps them from, and what their own
     organisations were asked for.
     """
-    own = select(FigureRequest.id).where(FigureRequest.organisation_id.in_(actor.organisation_ids))
+    own = select(FigureRequest.id).where(FigureRequest.organisation_id.in_(actor.own_ids))
     return {
         str(id) for id in db.session.scalars(union_all(select_conflicted_applications(actor), own))
     }

@@ -162,7 +162,7 @@ def cut_ranking(stage: CallStage, *, places: int, actor: Actor) -> CutResult:
 
 def leaves_some_out(stage: CallStage, *, actor: Actor) -> bool:
     """Tell whether a stage holds applications in question that somebody may not judge."""
-    own = select(Application.id).where(Application.organisation_id.in_(actor.organisation_ids))
+    own = select(Application.id).where(Application.organisation_id.in_(actor.own_ids))
     barred = union_all(own.correlate(None), select_conflicted_applications(actor))
     statement = (
         select(Application.id)

@@ -16,7 +16,7 @@ OTHERS = Sentence(
 
 def own_part(organisation_ids: Collection[UUID | None], *, actor: Actor) -> Sentence | None:
     """Refuse an actor who belongs to one of the organisations concerned."""
-    if set(organisation_ids) & set(actor.organisation_ids):
+    if set(organisation_ids) & set(actor.own_ids):
         return Sentence(
             N_("An organisation of yours takes part in this cohort, or applied for a place."
                " Somebody else on the team decides.")

@@ -4,9 +4,12 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import MergeRecord, OutgoingMail
+from portal.platform.auth.who import actor_of
+from portal.programmes.queries.funder_reports import closed_records
 from tests.factories.base import days
 from tests.feature.governance.merges import merge_organisations
 from tests.feature.members.import_steps import csv, written
+from tests.feature.platform.test_timelines import add_history
 
 NUMBER = "312345013"
 
@@ -98,3 +101,23 @@ def test_they_approve_no_further_merge_of_it(browser, session, make, company):
     session.add(merge)
     session.flush()
     browser.send("members.approve_merge", id=merge.id, expect=403)
+
+
+def test_they_read_nothing_in_its_timeline_that_is_for_staff(browser, session, make, company):
+    add_history(session, company, 1, 1, internal=True)
+    assert "secret 1" not in browser.get("members.organisation", slug=company.slug).text
+    browser.sign_in(make.staff("membership"))
+    assert "secret 1" in browser.get("members.organisation", slug=company.slug).text
+
+
+def test_they_do_not_end_its_cohort(browser, make, company):
+    place = make.Participation(organisation=company)
+    page = browser.get("programmes.end_cohort", id=place.cohort_id, move="cancel")
+    assert "Somebody else on the team decides." in page.text
+
+
+def test_no_report_leads_them_to_its_figures(app, session, make, staff, company):
+    request = make.FigureRequest(participation=make.Participation(organisation=company))
+    session.commit()
+    with app.app_context():
+        assert closed_records(actor=actor_of(staff, now=days(0))) == {str(request.id)}

@@ -57,15 +57,15 @@ def organisation_timeline(
     organisation_id: UUID, mark: str | None, *, actor: Actor, now: datetime
 ) -> PageOfRows:
     """Return a page of what happened to an organisation, and to what this person may see of it."""
-    is_own = actor.belongs_to(organisation_id)
+    belongs = actor.belongs_to(organisation_id)
     readable = has_visible_subject(actor, now=now)
     return audit.timeline_of(
         Organisation,
         organisation_id,
         mark,
-        internal=actor.is_staff_of_any and not is_own,
+        internal=actor.is_staff_of_any and not actor.is_own(organisation_id),
         with_organisation=True,
-        only=readable if is_own else readable & is_for_roles_of(actor),
+        only=readable if belongs else readable & is_for_roles_of(actor),
     )
 
 
