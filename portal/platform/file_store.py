@@ -40,6 +40,7 @@ ADVICE = N_(
     "The file store does not answer as it should: see that it runs, and that FILES_URL, S3_ENDPOINT"
     " and the AWS_… keys fit it."
 )
+NO_BUCKET = N_("FILES_URL names a bucket that the file store lacks: create it, or mend the name.")
 FOLDER_ADVICE = N_(
     "The folder for files cannot be read or written: see that its disk has room, and that all in it"
     " belongs to the user who runs the portal."
@@ -67,14 +68,12 @@ class StoreAccess:
             if self.is_silent():  # as others found out meanwhile
                 raise Unavailable(AWAY)
             yield
-        except BaseError as error:
+        except (BaseError, FileNotFoundError) as error:
+            if isinstance(error, FileNotFoundError) and not is_bucket_missing(error):
+                raise
             if monotonic() - began >= PROMPT.total_seconds():
                 self.silent_until = monotonic() + REST
-            reason = str(error).partition("\n")[0]
-            in_bucket = str(current_app.config["FILES_URL"]).startswith("s3://")
-            advice = ADVICE if in_bucket else FOLDER_ADVICE
-            outages.record_outage(advice)
-            log.error("the file store failed", extra={"reason": reason, "advice": advice})
+            report_failure(error)
             raise Unavailable(AWAY) from error
         finally:
             self.free.release()
@@ -89,6 +88,21 @@ class StoreAccess:
     def is_silent(self) -> bool:
         """Tell whether somebody waited in vain a short while ago."""
         return monotonic() < self.silent_until
+
+
+def is_bucket_missing(error: Exception) -> bool:
+    """Tell a missing bucket from a missing file, for which the library raises the same."""
+    return "NoSuchBucket" in str(error)
+
+
+def report_failure(error: Exception) -> None:
+    """Tell the log and administrators what helps against a failure of the store."""
+    advice = ADVICE if str(current_app.config["FILES_URL"]).startswith("s3://") else FOLDER_ADVICE
+    if is_bucket_missing(error):
+        advice = NO_BUCKET
+    outages.record_outage(advice)
+    reason = str(error).partition("\n")[0]
+    log.error("the file store failed", extra={"reason": reason, "advice": advice})
 
 
 def init_app(app: Flask) -> None:

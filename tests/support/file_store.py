@@ -16,7 +16,7 @@ KEYS = {
 
 
 class Bucket(ThreadingHTTPServer):
-    """Stores objects; `mode` is `well`, or how it fails: `silent`, `cut`, `failing`, `empty`."""
+    """Stores objects; `mode` is `well`, else `silent`, `cut`, `failing`, `empty` or `missing`."""
 
     daemon_threads = True
 
@@ -64,6 +64,8 @@ class Handler(BaseHTTPRequestHandler):
             self.wfile.write(b"half of")
         elif self.server.mode == "failing":
             self.answer(500)
+        elif self.server.mode == "missing":
+            self.answer(404, b"<Error><Code>NoSuchBucket</Code></Error>")
         elif self.server.mode == "empty":
             pass
         else:

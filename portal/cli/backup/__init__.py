@@ -19,6 +19,7 @@ from portal.cli import schema
 from portal.cli.backup import archive, load, migration, revocations, rows
 from portal.cli.backup.problem import BackupError
 from portal.extensions import db
+from portal.models import StoredFile
 from portal.platform import file_store, outages
 from portal.platform.outages import UNAVAILABLE
 from portal.search import index
@@ -39,6 +40,11 @@ def backup(file: Path) -> None:
     schema.require_tables()
     with _interrupt_on_sigterm(), _explain_failures(file):
         manifest, gone = archive.write(file, engine=db.engine, store=file_store.store(patient=True))
+    if len(gone) > 1 and len(gone) == manifest.tables[StoredFile.__tablename__].count:
+        raise click.ClickException(
+            f"The store has none of the {len(gone)} files that the database names, so {file} is"
+            " without them. Check FILES_URL, and make another backup."
+        )
     for key in gone:
         click.echo(f"The file {key} is gone from the store, so the backup is without it.")
     if current_app.config["SETTINGS"].files_hold_data:
@@ -109,11 +115,8 @@ def _explain_failures(file: Path) -> Iterator[None]:
         yield
     except BackupError as problem:
         raise click.ClickException(str(problem)) from problem
-    except OSError as error:
-        raise click.ClickException(f"{error.filename or file}: {error.strerror}.") from error
-    except BaseError as error:
-        reason = str(error).partition("\n")[0]
-        raise click.ClickException(f"The file store does not answer ({reason}).") from error
+    except (OSError, BaseError) as error:
+        raise click.ClickException(_describe_file_error(error, file)) from error
     except UNAVAILABLE as error:
         raise click.ClickException(
             outages.explain_outage(error).get("advice", str(error))
@@ -122,6 +125,15 @@ def _explain_failures(file: Path) -> Iterator[None]:
         if outages.code_of(error) not in {sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB}:
             raise
         raise click.ClickException(DAMAGED) from error
+
+
+def _describe_file_error(error: Exception, file: Path) -> str:
+    if file_store.is_bucket_missing(error):
+        return file_store.NO_BUCKET
+    if isinstance(error, OSError) and error.strerror:  # those of the store have none
+        return f"{error.filename or file}: {error.strerror}."
+    reason = str(error).partition("\n")[0]
+    return f"The file store does not answer ({reason})."
 
 
 def _tables(

@@ -1,6 +1,6 @@
 """Bringing a backup back, in one transaction."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -11,7 +11,8 @@ from portal.cli.backup import rows
 from portal.cli.backup.archive import Manifest, saved_files
 from portal.cli.backup.problem import BackupError
 from portal.cli.backup.rows import SavedTable
-from portal.models import Base, Cluster, Organisation, Person
+from portal.models import Base, Cluster, Organisation, Person, StoredFile
+from portal.platform.files import small_key
 
 #: Without any of these nobody has begun to use the portal: what else there is, it wrote itself.
 BEGUN = (Cluster, Organisation, Person)
@@ -37,8 +38,9 @@ def restore(
         _move_sequences(connection)
         for key, content in saved_files(path):
             store.put(key, content)
-    if replace:
-        _delete_other_files(store, manifest)
+        named = connection.scalars(select(StoredFile.key)).all()
+    if replace:  # the store may have a file that the rows name and the archive lacks
+        _delete_other_files(store, {*manifest.files, *named, *map(small_key, named)})
 
 
 def replace_rows(
@@ -127,8 +129,8 @@ def _move_sequence(connection: Connection, table: Table, column: str) -> None:
     )
 
 
-def _delete_other_files(store: ObjectStore, manifest: Manifest) -> None:
+def _delete_other_files(store: ObjectStore, kept: Container[str]) -> None:
     paths = [meta["path"] for batch in store.list() for meta in batch]
     for path in paths:
-        if path not in manifest.files:
+        if path not in kept:
             store.delete(path)

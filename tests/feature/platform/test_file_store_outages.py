@@ -53,7 +53,7 @@ def logo(app, session, store) -> str:
             return f"/files/{kept.id}"
 
 
-@pytest.mark.parametrize("mode", ["silent", "failing", "cut", "empty"])
+@pytest.mark.parametrize("mode", ["silent", "failing", "cut", "empty", "missing"])
 def test_a_picture_that_cannot_be_had_is_told_and_comes_back(store, logo, browser, mode):
     assert browser.client.get(logo).status_code == 200
     store.mode = mode
@@ -88,6 +88,21 @@ def test_a_file_that_cannot_be_saved_is_told_at_its_question(store, browser, mak
     store.mode = "well"
     browser.fill("site.edit_cluster", {"logo": (BytesIO(PNG), "logo.png")})
     assert len(store.objects) == 1
+
+
+def test_a_missing_bucket_is_named_to_administrators(store, browser, make):
+    browser.sign_in(make.staff("administrator"))
+    store.mode = "missing"
+    page = browser.fill("site.edit_cluster", {"logo": (BytesIO(PNG), "logo.png")}, expect=422)
+    assert "Files cannot be saved just now." in page.text
+    assert file_store.NO_BUCKET in browser.get("site.desk").text
+
+
+def test_a_missing_file_is_no_failure_of_the_store(store, logo, browser, make):
+    store.objects.clear()
+    browser.open("GET", logo, expect=404)
+    browser.sign_in(make.staff("administrator"))
+    assert "The file store" not in browser.get("site.desk").text
 
 
 def test_bytes_leave_before_anybody_has_to_wait_for_the_database(

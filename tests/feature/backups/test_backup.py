@@ -5,140 +5,35 @@ import re
 import signal
 import stat
 import tarfile
-from collections.abc import Callable, Iterator
 from dataclasses import replace
 from pathlib import Path
 from unittest.mock import patch
 from uuid import UUID
 
 import pytest
-from flask import Flask
 from obstore.exceptions import GenericError
 from sqlalchemy import JSON, String, cast, func, select, text, type_coerce
 from sqlalchemy.exc import DBAPIError, IntegrityError
 from sqlalchemy.orm import Session
 
-from portal import create_app
 from portal.extensions import db
 from portal.models import (
     Answer,
     AuditEvent,
     Base,
     Cluster,
-    MailState,
-    OutgoingMail,
     Person,
     PersonState,
     SearchDocument,
 )
-from portal.platform import file_store, files
+from portal.platform import files
 from portal.search.queries import matches
 from tests import factories
-from tests.support.databases import settings, temporary_database
+from tests.feature.backups.steps import PICTURE, everything, refuse, run
 from tests.support.erasure import erase
-from tests.support.file_store import KEYS
 
 #: For what is about rows; what is about the archive or the files is the same on either.
 both_databases = pytest.mark.both_databases
-
-PICTURE = bytes(range(256)) * 20
-Open = Callable[..., Flask]
-
-
-@pytest.fixture
-def opened(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Open]:
-    """Portals on empty databases of their own, each with its own folder, as many as asked for.
-
-    Tables are there already, unless a `bare` one is asked for.
-    """
-    loans, apps = [], []
-
-    def open_another(kind: str, *, bare: bool = False) -> Flask:
-        folder = tmp_path / str(len(apps))
-        folder.mkdir()
-        server = request.getfixturevalue("postgres_server") if kind == "postgresql" else None
-        like = None if bare else request.getfixturevalue(f"migrated_{kind}")
-        loan = temporary_database(server, folder, like)
-        apps.append(create_app(settings(loan.__enter__(), folder, port=0)))
-        loans.append(loan)
-        return apps[-1]
-
-    yield open_another
-    for app, loan in zip(apps, loans, strict=True):
-        with app.app_context():
-            db.engine.dispose()
-        loan.__exit__(None, None, None)
-
-
-@pytest.fixture
-def lived_in(opened: Open, dialect: str) -> Flask:
-    """A portal with something of every kind: people, words, trails, letters, a file."""
-    app = opened(dialect)
-    with app.app_context():
-        with Session(db.engine) as session, factories.filling(session):
-            fill(session)
-            session.commit()
-        files.store().put("organisation/picture", PICTURE)
-    run(app, "search", "rebuild")
-    return app
-
-
-def fill(session: Session) -> None:
-    factories.set_up()
-    person = factories.Person(name="Åse Ødegård “Ås” 🌊")
-    organisation = factories.Organisation()
-    factories.Affiliation(person=person, organisation=organisation)
-    factories.StoredFile(key="organisation/picture", uploaded_by_id=person.id)
-    application = factories.Application()
-    session.flush()
-    factories.Answer(application_id=application.id, value=None)  # which was taken back
-    factories.Person(name="")  # somebody who was erased
-    factories.Milestone()
-    for number in range(3):
-        session.add(
-            AuditEvent(
-                at=factories.base.days(-number),
-                action="person.signed-up",
-                actor_name=person.name,
-                subject_type="person",
-                subject_id=person.id,
-                details={"number": number, "words": ["ett", None]},
-            )
-        )
-    session.add(
-        OutgoingMail(
-            message_id="<1@cluster.example>",
-            recipient=person.email,
-            subject="Hello",
-            text="a\nb\u2028c",
-            html="<p>a</p>",
-            language="nb",
-            state=MailState.SENT,
-        )
-    )
-
-
-def run(app: Flask, *words: object) -> str:
-    done = app.test_cli_runner().invoke(args=[str(word) for word in words])
-    assert done.exit_code == 0, (done.output, done.exception)
-    return done.output
-
-
-def refuse(app: Flask, *words: object) -> str:
-    done = app.test_cli_runner().invoke(args=[str(word) for word in words])
-    assert done.exit_code == 1, (done.output, done.exception)
-    return done.output
-
-
-def everything(app: Flask) -> dict[str, list[object]]:
-    with app.app_context(), db.engine.connect() as connection:
-        held = {
-            name: sorted(map(repr, connection.execute(select(table))))
-            for name, table in Base.metadata.tables.items()
-        }
-    with app.app_context():
-        db.engine.dispose()
-    return held
 
 
 @both_databases
@@ -335,58 +230,6 @@ def test_a_portal_that_nobody_set_up_is_empty(lived_in, opened, dialect, tmp_pat
     assert everything(other) == everything(lived_in)
     with other.app_context():
         assert sorted(files.every_key()) == ["organisation/picture", "somebody/else"]
-
-
-def test_a_file_that_is_gone_is_told_and_ends_no_backup(lived_in, opened, dialect, tmp_path):
-    with lived_in.app_context():
-        files.store().delete("organisation/picture")
-    file = tmp_path / "backup.tar.gz"
-    said = run(lived_in, "backup", file)
-    assert "The file organisation/picture is gone from the store" in said
-    run(opened(dialect), "restore", file)
-
-
-class Forgetful:
-    """A store in which somebody deletes a file once a backup has seen that it is there."""
-
-    def __init__(self, store):
-        self.store, self.get = store, store.get
-
-    def list(self):
-        listed = list(self.store.list())
-        self.store.delete("organisation/picture")
-        return listed
-
-
-def test_a_file_deleted_during_a_backup_is_told_too(lived_in, tmp_path, monkeypatch):
-    with lived_in.app_context():
-        store = Forgetful(files.store())
-    monkeypatch.setattr(file_store, "store", lambda **_: store)
-    said = run(lived_in, "backup", tmp_path / "backup.tar.gz")
-    assert "The file organisation/picture is gone from the store" in said
-    assert "and 0 files to" in said
-
-
-@pytest.mark.parametrize("command", ["backup", "restore"])
-def test_a_store_that_does_not_answer_is_one_sentence(
-    lived_in, opened, dialect, tmp_path, monkeypatch, command
-):
-    file = tmp_path / "backup.tar.gz"
-    app = lived_in
-    if command == "restore":
-        run(lived_in, "backup", file)
-        app = opened(dialect)
-    before = everything(app)
-    for name, value in KEYS.items():
-        monkeypatch.setenv(name, value)
-    monkeypatch.setitem(app.config, "FILES_URL", "s3://cluster-files")
-    monkeypatch.setitem(app.config, "S3_ENDPOINT", "http://127.0.0.1:1")
-    said = refuse(app, command, file)
-    assert said.splitlines()[-1].startswith("Error: The file store does not answer (Generic S3 ")
-    if command == "restore":
-        assert everything(app) == before
-    else:
-        assert list(tmp_path.glob("backup*")) == []
 
 
 def test_a_folder_that_is_missing_is_one_sentence(lived_in, tmp_path):
