@@ -216,7 +216,8 @@ class MailFault(Word):
         "encryption",
         N_(
             "The mail server has no certificate that this machine trusts, or does not encrypt. Mend"
-            " that there; no password is sent to it before."
+            " that there; no password is sent to it before. In MAIL_URL, smtps:// goes with port"
+            " 465 and smtp:// with 587."
         ),
         "bad",
     )

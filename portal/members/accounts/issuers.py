@@ -5,10 +5,11 @@ its signature, audience, nonce and expiry are right. It counts as one factor, ho
 authenticated the person.
 """
 
+import logging
 import time
 from collections import defaultdict
-from collections.abc import Callable, Mapping
-from contextlib import suppress
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager, suppress
 from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
 from functools import partial
@@ -22,7 +23,7 @@ from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.members.accounts import issuer_names
 from portal.members.accounts.rules.sign_in_links import ATTEMPT_VALID
-from portal.platform import tokens
+from portal.platform import outages, tokens
 
 if TYPE_CHECKING:
     from joserfc.jwk import KeySet
@@ -52,10 +53,26 @@ DOWN = N_("%(issuer)s does not answer at the moment. Sign in with your password,
 DOUBTFUL = N_("The answer of %(issuer)s could not be trusted, so you are not signed in. Start again"
               " on the sign-in page.")  # fmt: skip
 STOPPED = N_("You did not sign in at %(issuer)s. Try again, or sign in with your password.")
+ADVICE = N_(
+    "An issuer for signing in does not answer as it should: see that it runs, that OIDC_…_URL leads"
+    " to it, and that this machine trusts its certificate."
+)
+CLIENT_ADVICE = N_(
+    "An issuer for signing in does not know the portal: see that OIDC_…_CLIENT_ID and"
+    " OIDC_…_CLIENT_SECRET fit, and that the secret has not run out."
+)
+#: What an issuer answers to a wrong client id or secret (RFC 6749, section 5.2).
+CLIENT_ERRORS = ("invalid_client", "unauthorized_client")
+
+log = logging.getLogger("portal.issuers")
 
 
 class IssuerUnavailable(Refused):
     """An issuer does not answer, or not in a way that makes sense."""
+
+
+class ClientRejected(IssuerUnavailable):
+    """An issuer does not take the portal's client id or secret."""
 
 
 class InvalidAnswer(Refused):
@@ -176,6 +193,22 @@ def finish_in_time(work: Callable[[], Found], issuer: Issuer) -> Found:
     return cast("Found", result)
 
 
+@contextmanager
+def report_failures(issuer: Issuer) -> Iterator[None]:
+    """Log why a sign-in at an issuer failed, and tell administrators if it fails for everybody."""
+    try:
+        yield
+    except (IssuerUnavailable, InvalidAnswer) as error:
+        details = {"issuer": issuer.key, "reason": type(error.__cause__ or error).__name__}
+        if isinstance(error, InvalidAnswer):  # any visitor can bring a wrong code
+            log.warning("an issuer's answer was not trusted", extra=details)
+            raise
+        advice = CLIENT_ADVICE if isinstance(error, ClientRejected) else ADVICE
+        outages.record_outage(advice)
+        log.error("an issuer failed", extra=details | {"advice": advice})
+        raise
+
+
 def refuse_down(issuer: Issuer) -> NoReturn:
     """Say that an issuer does not answer."""
     raise IssuerUnavailable(Sentence(DOWN, {"issuer": issuer.name}))
@@ -228,8 +261,9 @@ def fetch_metadata(issuer: Issuer) -> Mapping[str, Any]:
 
 def authorisation_url(issuer: Issuer, attempt: IssuerSignIn, *, back: str) -> str:
     """Return the address at which somebody signs in at an issuer and comes back from."""
-    document = finish_in_time(partial(fetch_metadata, issuer), issuer)
-    endpoint = require_https(document.get("authorization_endpoint"), issuer)
+    with report_failures(issuer):
+        document = finish_in_time(partial(fetch_metadata, issuer), issuer)
+        endpoint = require_https(document.get("authorization_endpoint"), issuer)
     address, _state = client(issuer, back, document).create_authorization_url(
         endpoint, state=attempt.state, nonce=attempt.nonce, code_verifier=attempt.verifier
     )
@@ -260,7 +294,8 @@ def exchange_code(
 ) -> IssuerClaims:
     """Exchange a code for the claims about a person, within some seconds."""
     work = partial(fetch_claims, issuer, attempt, code, back=back, now=now)
-    return finish_in_time(work, issuer)
+    with report_failures(issuer):
+        return finish_in_time(work, issuer)
 
 
 def fetch_claims(
@@ -299,6 +334,8 @@ def fetch_tokens(
             allow_redirects=False,
         )
     except AuthlibBaseError as error:
+        if error.error in CLIENT_ERRORS:
+            raise ClientRejected(Sentence(DOWN, {"issuer": issuer.name})) from error
         raise InvalidAnswer(Sentence(DOUBTFUL, {"issuer": issuer.name})) from error
     except (requests.RequestException, OSError, ValueError, TypeError) as error:
         raise IssuerUnavailable(Sentence(DOWN, {"issuer": issuer.name})) from error

@@ -162,6 +162,34 @@ def test_an_issuer_that_is_down_leaves_the_password(browser, holder, issuer):
     assert browser.response.location == "/desk"
 
 
+def desk_of_administrator(browser, make):
+    browser.sign_in(make.staff("administrator"))
+    return browser.get("site.desk").text
+
+
+def test_administrators_read_that_an_issuer_is_down(browser, make, issuer, caplog):
+    issuer.down = True
+    browser.get("members.with_issuer", key="local", expect=409)
+    [line] = [each for each in caplog.records if each.name == "portal.issuers"]
+    assert (line.issuer, line.advice) == ("local", issuers.ADVICE)
+    assert issuers.ADVICE in desk_of_administrator(browser, make)
+
+
+def test_administrators_read_that_the_secret_is_not_taken(browser, make, kari, issuer):
+    issuer.faults["/token"] = '{"error": "invalid_client"}'
+    page = come_back(browser, go_out(browser, issuer), expect=409)
+    assert "Sign in with your password" in page.text
+    assert issuers.CLIENT_ADVICE in desk_of_administrator(browser, make)
+
+
+def test_a_wrong_code_is_logged_and_alarms_nobody(browser, make, kari, issuer, caplog):
+    caplog.set_level("WARNING", "portal")
+    come_back(browser, go_out(browser, issuer), code="made up", expect=409)
+    [line] = [each for each in caplog.records if each.name == "portal.issuers"]
+    assert (line.levelname, line.reason) == ("WARNING", "OAuthError")
+    assert "An issuer for signing in" not in desk_of_administrator(browser, make)
+
+
 def test_whoever_turns_back_is_told_the_other_ways(browser, issuer):
     page = browser.open("GET", "/sign-in/from/local?error=access_denied&state=x", expect=409)
     assert "You did not sign in at Local ID" in page.select_one("main").text
