@@ -1,5 +1,6 @@
 """Who may do what with events, written out a second time."""
 
+from dataclasses import replace
 from types import SimpleNamespace as Thing
 
 import pytest
@@ -44,3 +45,10 @@ def test_a_delegate_without_an_account_is_nobody_in_particular():
     assert {
         n for n, actor in PEOPLE.items() if policy.speaks_for_delegate(actor, unknown)
     } == BINDING
+
+
+def test_who_comes_alone_needs_an_event_for_all_and_a_proven_address():
+    closed, for_all = Thing(open_to_all=False), Thing(open_to_all=True)
+    assert {name for name, actor in PEOPLE.items() if policy.comes_alone(actor, closed)} == STAFF
+    assert policy.comes_alone(PEOPLE["member"], for_all)
+    assert not policy.comes_alone(replace(PEOPLE["member"], verified=False), for_all)

@@ -73,6 +73,8 @@ TABLE = [
     ("requests_seat", board, set()),
     ("is_welcome", group, {"member of both", "representative", "colleague"}),
     ("is_welcome", board, set()),
+    ("is_welcome", Thing(**vars(group) | {"kind": BodyKind.ASSEMBLY}), set()),
+    ("is_welcome", Thing(**vars(group) | {"dissolved_on": NOW.date()}), set()),
     ("ends_seat", seat, OFFICE | {"chair of both", "member of both"}),
     ("ends_seat", left, OFFICE | {"chair of both"}),
     ("strikes_out_seat", seat, OFFICE | {"chair of both"}),

@@ -131,3 +131,15 @@ def test_some_pages_ask_for_a_role_alone():
 def test_staff_do_not_act_on_their_own_organisation(may):
     assert may(somebody("member", staff=["membership"], where=OTHER), OF_IT)
     assert not may(somebody("member", staff=["membership"]), OF_IT)
+
+
+def test_who_joined_an_organisation_corrects_no_note_of_theirs_about_it():
+    note = Thing(organisation=Thing(id=FIRM), author_id=ME)
+    assert organisations_policy.corrects_note(somebody(staff=["membership"]), note)
+    assert not organisations_policy.corrects_note(somebody("member", staff=["membership"]), note)
+
+
+def test_only_those_who_handle_a_request_strike_it_out():
+    written_down = Thing(person_id=OTHER, asked_by_id=ME)
+    assert privacy_policy.strikes_out_request(PEOPLE["membership"], written_down)
+    assert not privacy_policy.strikes_out_request(PEOPLE["programmes"], written_down)

@@ -128,3 +128,9 @@ def test_the_team_edits_drafts_and_never_what_was_sent():
 def test_staff_who_prepared_nothing_may_approve_and_who_prepared_may_not():
     assert policy.approves_decision(PEOPLE["team"], DECISION) is True
     assert policy.approves_decision(PEOPLE["preparer"], DECISION) is False
+
+
+def test_a_mentor_on_the_team_settles_no_dispute_about_their_own_hour():
+    own = Thing(mentor=Thing(person_id=PEOPLE["team"].id), participation=PARTICIPATION)
+    assert not policy.resolves_dispute(PEOPLE["team"], own)
+    assert policy.resolves_dispute(PEOPLE["preparer"], own)

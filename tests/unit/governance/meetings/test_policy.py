@@ -1,6 +1,7 @@
 """Who may do what with meetings, written out a second time on purpose."""
 
 import inspect
+from dataclasses import replace
 from types import SimpleNamespace as Thing
 from uuid import UUID
 
@@ -77,6 +78,16 @@ def test_an_account_alone_is_not_inside():
     outside = {who for who, actor in PEOPLE.items() if not policy.is_inside(actor)}
     assert outside == {"owner", "portal"}
     assert not policy.is_inside(None)
+
+
+def test_an_owner_from_outside_reads_their_own_task_alone():
+    own = Thing(audience=GovernanceAudience.EVERYBODY, follow_up=FOLLOW_UP)
+    assert policy.reads_follow_up(PEOPLE["owner"], own)
+    assert not policy.reads_follow_up(somebody(10), own)
+
+
+def test_an_owner_proves_their_address_before_they_finish_a_task():
+    assert not policy.handles_follow_up(replace(PEOPLE["owner"], verified=False), FOLLOW_UP)
 
 
 def test_every_policy_is_written_out():
