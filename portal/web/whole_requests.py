@@ -1,5 +1,6 @@
 """Requests that arrive slowly: the portal begins with one when all of it is there."""
 
+import os
 from collections.abc import Iterable
 from tempfile import SpooledTemporaryFile
 from threading import BoundedSemaphore
@@ -8,6 +9,8 @@ from wsgiref.types import StartResponse, WSGIApplication, WSGIEnvironment
 
 #: What is longer waits on the disk, in bytes; it is read in parts of this size.
 SMALL = 1 << 18
+#: Up to so many times the limit is read and dropped: a proxy that is cut off shows its own error.
+DRAINED = 5
 
 
 class WholeRequests:
@@ -22,12 +25,16 @@ class WholeRequests:
         self.free = BoundedSemaphore(threads)
 
     def __call__(self, environ: WSGIEnvironment, start_response: StartResponse) -> Iterable[bytes]:
-        """Wait for the request, then for a turn. What is too long is refused unread."""
-        length = str(environ.get("CONTENT_LENGTH") or "")
-        if not length.isdecimal() or not 0 < int(length) <= self.most:
+        """Wait for the request, then for a turn. What is too long is not kept."""
+        announced = str(environ.get("CONTENT_LENGTH") or "")
+        length = int(announced) if announced.isdecimal() else 0
+        if self.most < length <= DRAINED * self.most:
+            with open(os.devnull, "wb") as nowhere:
+                receive_body(environ["wsgi.input"], nowhere, length)
+        if not 0 < length <= self.most:
             return self.answer(environ, start_response)
         with SpooledTemporaryFile(max_size=SMALL) as body:
-            receive_body(environ["wsgi.input"], body, int(length))
+            receive_body(environ["wsgi.input"], body, length)
             return self.answer(environ | {"wsgi.input": body}, start_response)
 
     def answer(self, environ: WSGIEnvironment, start_response: StartResponse) -> Iterable[bytes]:

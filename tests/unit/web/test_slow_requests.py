@@ -4,6 +4,8 @@ from concurrent.futures import ThreadPoolExecutor
 from io import BytesIO
 from threading import Event
 
+import pytest
+
 from portal.web.whole_requests import SMALL, WholeRequests
 
 
@@ -39,8 +41,9 @@ def test_others_are_answered_while_one_is_on_its_way():
         assert slow.result(10) == [content[: 3 * SMALL]]
 
 
-def test_what_is_too_long_is_left_to_be_refused_unread():
-    line = BytesIO(b"12345")
+@pytest.mark.parametrize(("length", "read"), [(5, 5), (20, 20), (21, 0)])
+def test_what_is_too_long_is_dropped_and_far_more_is_left_unread(length, read):
+    line = BytesIO(b"x" * length)
     portal = WholeRequests(lambda environ, _start: [environ["wsgi.input"]], threads=1, most=4)
-    assert portal({"wsgi.input": line, "CONTENT_LENGTH": "5"}, None) == [line]
-    assert line.tell() == 0
+    assert portal({"wsgi.input": line, "CONTENT_LENGTH": str(length)}, None) == [line]
+    assert line.tell() == read
