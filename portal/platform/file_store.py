@@ -7,7 +7,7 @@ long, one thread stays free, and a store that was silent is left alone for a whi
 import logging
 import os
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import timedelta
 from functools import lru_cache
 from pathlib import Path
@@ -131,11 +131,8 @@ def write(key: str, content: bytes) -> None:
 
 def delete(key: str) -> None:
     """Delete bytes, if they are there. Raises Unavailable when the store does not answer."""
-    with current_access().guarded_request():
-        try:
-            store().delete(key)
-        except FileNotFoundError:
-            return
+    with suppress(FileNotFoundError), current_access().guarded_request():
+        store().delete(key)
 
 
 def store(*, patient: bool = False) -> "ObjectStore":

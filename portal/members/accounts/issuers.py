@@ -43,6 +43,8 @@ WHOLE = 10.0
 MOST_AT_ONCE = 16
 #: Characters of the longest header of a token: some bring certificates along.
 LONGEST_HEADER = 16 * 1024
+#: Characters of the longest code that is passed on: refusing more, an issuer may seem down.
+LONGEST_CODE = 8000
 #: Seconds for which an issuer's metadata is cached, and its failure to answer.
 CACHE_SECONDS, DOWN_SECONDS = 3600.0, 15.0
 #: How far its clock may be from ours.
@@ -255,7 +257,7 @@ def fetch_metadata(issuer: Issuer) -> Mapping[str, Any]:
     address = f"{issuer.url.rstrip('/')}/.well-known/openid-configuration"
     document = REMEMBERED.ask(address, issuer)
     if not issuer_names.is_name_of(issuer.url, document.get("issuer")):
-        refuse_doubtful(issuer)
+        raise IssuerUnavailable(Sentence(DOUBTFUL, {"issuer": issuer.name}))
     return document
 
 
@@ -295,6 +297,8 @@ def exchange_code(
     """Exchange a code for the claims about a person, within some seconds."""
     work = partial(fetch_claims, issuer, attempt, code, back=back, now=now)
     with report_failures(issuer):
+        if len(code) > LONGEST_CODE:
+            refuse_doubtful(issuer)
         return finish_in_time(work, issuer)
 
 

@@ -190,6 +190,17 @@ def test_a_wrong_code_is_logged_and_alarms_nobody(browser, make, kari, issuer, c
     assert "An issuer for signing in" not in desk_of_administrator(browser, make)
 
 
+def test_an_overlong_code_is_not_passed_on(browser, kari, issuer):
+    come_back(browser, go_out(browser, issuer), code="x" * (issuers.LONGEST_CODE + 1), expect=409)
+    assert "/token" not in issuer.requests
+
+
+def test_administrators_read_that_an_issuer_has_another_name(browser, make, issuer):
+    issuer.known_as = "https://login.example.net"
+    browser.get("members.with_issuer", key="local", expect=409)
+    assert issuers.ADVICE in desk_of_administrator(browser, make)
+
+
 def test_whoever_turns_back_is_told_the_other_ways(browser, issuer):
     page = browser.open("GET", "/sign-in/from/local?error=access_denied&state=x", expect=409)
     assert "You did not sign in at Local ID" in page.select_one("main").text

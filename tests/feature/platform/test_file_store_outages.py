@@ -10,6 +10,7 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.exc import OperationalError
 
+from portal.core.errors import Unavailable
 from portal.core.wording import Sentence
 from portal.extensions import db
 from portal.models import Cluster, StoredFile
@@ -96,6 +97,12 @@ def test_a_missing_bucket_is_named_to_administrators(store, browser, make):
     page = browser.fill("site.edit_cluster", {"logo": (BytesIO(PNG), "logo.png")}, expect=422)
     assert "Files cannot be saved just now." in page.text
     assert file_store.NO_BUCKET in browser.get("site.desk").text
+
+
+def test_nothing_counts_as_deleted_from_a_missing_bucket(app, store):
+    store.mode = "missing"
+    with app.app_context(), pytest.raises(Unavailable):
+        file_store.delete("person/picture")
 
 
 def test_a_missing_file_is_no_failure_of_the_store(store, logo, browser, make):
