@@ -36,7 +36,9 @@ from portal.platform.versions import require_version
 ANSWERED = Sentence(N_("This request waits for no answer now."))
 NO_QUESTION = Sentence(N_("No question is open any more: it was answered or taken back."))
 ASKED_ANEW = Sentence(N_("Another question was asked meanwhile. Go back and read it first."))
-AGREED_MEANWHILE = Sentence(N_("The request was agreed meanwhile. Go back and read it first."))
+AGREED_MEANWHILE = Sentence(
+    N_("The request has changed, and is agreed. Go back and read it first.")
+)
 READ_LAST_QUESTION = Sentence(
     N_("The request has changed since you opened this page. Read the last question, then send.")
 )

@@ -68,6 +68,7 @@ def render_request(help_request: HelpRequest, form: Form) -> tuple[str, int]:
     actor, now = current_actor(), request_time()
     ours, day = policy.is_of_requester(actor, help_request), today(now=now)
     find_contact = queries.contact_about if ours else queries.company_contact
+    answers = policy.answers_request(actor, help_request)
     offered = help_request.state is HelpState.OFFERED
     return form.page(
         "initiatives/request.html",
@@ -77,7 +78,7 @@ def render_request(help_request: HelpRequest, form: Form) -> tuple[str, int]:
         ours=ours,
         is_offered=rules.is_offered(help_request.item),
         no_member=service.missing_membership(help_request, now=now) if offered else None,
-        is_correctable=queries.can_be_corrected(help_request, now=now),
+        is_correctable=answers and queries.can_be_corrected(help_request, now=now),
         by_nobody=ours and queries.is_answered_by_nobody(help_request, now=now),
         is_late=help_request.state is HelpState.ASKED and rules.is_late(help_request, day),
         unknown=None if ours else queries.unknown_aid(help_request, today=day),

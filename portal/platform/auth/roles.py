@@ -67,6 +67,14 @@ IS_OR_WAS_MERGED_INTO = or_(
     Organisation.id == Affiliation.organisation_id,
     Organisation.merged_into_id == Affiliation.organisation_id,
 )
+#: True of a role that a merge ended, while its holder waits to join the organisation that was kept.
+WAITS_AFTER_MERGE = and_(
+    Affiliation.reason == MERGE_REASON,
+    exists()
+    .where(JoinRequest.person_id == Affiliation.person_id, JoinRequest.state == RequestState.OPEN)
+    .where(JoinRequest.organisation_id == Affiliation.organisation_id)
+    .correlate(Affiliation),
+)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -98,21 +106,11 @@ def select_staff_ids(role: StaffRole | None = None, *, now: datetime) -> Select[
 
 
 def select_insiders(*columns: Any, now: datetime) -> AnySelect:
-    """Select from affiliations and the organisations that they make somebody's own.
-
-    As in `Actor.is_own`, what was merged into an organisation is part of it, and a role that a
-    merge ended counts while its holder waits to join the organisation that was kept.
-    """
-    waits_to_join = exists().where(
-        JoinRequest.person_id == Affiliation.person_id,
-        JoinRequest.organisation_id == Affiliation.organisation_id,
-        JoinRequest.state == RequestState.OPEN,
-    )
-    is_merging = (Affiliation.reason == MERGE_REASON) & waits_to_join.correlate(Affiliation)
+    """Select from affiliations and the organisations that they make one's own (`Actor.is_own`)."""
     return (
         select(*columns)
         .join_from(Affiliation, Organisation, IS_OR_WAS_MERGED_INTO)
-        .where(and_(*in_force(Affiliation, now=now)) | is_merging)
+        .where(and_(*in_force(Affiliation, now=now)) | WAITS_AFTER_MERGE)
     )
 
 

@@ -36,6 +36,7 @@ from portal.models import (
     ReviewState,
     organisation_tag,
 )
+from portal.platform.auth.roles import WAITS_AFTER_MERGE
 from portal.programmes.queries.reviews import is_owed, is_unscored
 from portal.programmes.rules.assignment import LEFT, Reader, ReviewsNeeded, less_given_from_trade
 
@@ -342,7 +343,8 @@ def select_competitors(stage: CallStage) -> CompoundSelect[UUID]:
         Application.call_id == stage.call_id, Application.state.not_in(gone)
     )
     readers = select(Reviewer.id).where(Reviewer.stage_id == stage.id)
-    works = and_(Affiliation.person_id == Reviewer.person_id, Affiliation.ends_at.is_(None))
+    belongs = Affiliation.ends_at.is_(None) | WAITS_AFTER_MERGE
+    works = and_(Affiliation.person_id == Reviewer.person_id, belongs)
     same_domain = OrganisationDomain.domain == EmailAddress.domain
     return union_all(
         readers.join(Affiliation, works).where(Affiliation.organisation_id.in_(applying)),

@@ -51,6 +51,7 @@ from portal.models import (
     organisation_tag,
 )
 from portal.platform import cluster
+from portal.platform.auth.roles import select_insiders
 from portal.programmes.rules.cohorts import PRESENT
 from portal.programmes.rules.mentors import Commitment, monthly_hours
 
@@ -273,9 +274,8 @@ def companies_without_mentor() -> Sequence[ResultRow]:
 def mentors_for(participation: Participation, *, now: datetime) -> Sequence[Mentor]:
     """Return who can follow a company: nobody of its own, nor with a conflict that was upheld."""
     organisation_id = participation.organisation_id
-    of_the_company = select(Affiliation.person_id).where(
-        Affiliation.organisation_id == organisation_id,
-        or_(Affiliation.ends_at.is_(None), Affiliation.ends_at > now),
+    of_the_company = select_insiders(Affiliation.person_id, now=now).where(
+        Organisation.id == organisation_id
     )
     in_conflict = (
         select(ConflictOfInterest.person_id)

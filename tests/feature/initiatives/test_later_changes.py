@@ -346,7 +346,7 @@ def test_an_old_page_withdraws_nothing_that_was_agreed_meanwhile(
     old = withdrawal(another_browser, questioned)
     answer(browser, questioned, expert.person)
     page = another_browser.send("initiatives.withdraw", old, id=questioned.id, expect=409)
-    assert "was agreed meanwhile" in page.main.text
+    assert "has changed, and is agreed" in page.main.text
     assert questioned.state is HelpState.AGREED
     fresh = withdrawal(another_browser, questioned)
     another_browser.send("initiatives.withdraw", fresh, id=questioned.id)

@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import MergeRecord, OutgoingMail
+from portal.models import HelpState, MergeRecord, OutgoingMail
 from portal.platform.auth.who import actor_of
 from portal.programmes.queries.funder_reports import closed_records
 from tests.factories.base import days
@@ -121,3 +121,45 @@ def test_no_report_leads_them_to_its_figures(app, session, make, staff, company)
     session.commit()
     with app.app_context():
         assert closed_records(actor=actor_of(staff, now=days(0))) == {str(request.id)}
+
+
+@pytest.mark.both_databases
+def test_its_application_that_they_handled_is_nobodys(browser, make, staff, company):
+    application = make.MembershipApplication(organisation=company, sent=True, handler=staff)
+    browser.sign_in(make.staff("membership"))
+    assert str(application.id) in str(browser.get("site.desk"))
+
+
+def test_they_are_not_given_its_application(browser, make, staff, company):
+    application = make.MembershipApplication(organisation=company, sent=True)
+    browser.sign_in(make.staff("membership"))
+    typed = {"handler": str(staff.id)}
+    browser.send("members.assign_joining", typed, id=application.id)
+    assert application.handler_id is None
+
+
+def test_they_are_not_led_to_correct_the_help_that_it_got(browser, another_browser, make, company):
+    request = make.HelpRequest(organisation=company, state=HelpState.AGREED)
+    another_browser.sign_in(make.staff("programmes"))
+    another_browser.fill("initiatives.deliver", {}, id=request.id)
+    assert "Put it right" in another_browser.get("initiatives.help_request", id=request.id).text
+    assert "Put it right" not in browser.get("initiatives.help_request", id=request.id).text
+
+
+@pytest.mark.both_databases
+def test_they_are_not_proposed_as_its_mentor(browser, make, staff, company):
+    place = make.Participation(organisation=company, state="active")
+    own, other = make.Mentor(person=staff), make.Mentor()
+    browser.sign_in(make.staff("programmes"))
+    page = str(browser.get("mentors.match", id=place.id))
+    assert (str(own.id) in page, str(other.id) in page) == (False, True)
+
+
+@pytest.mark.both_databases
+def test_they_are_not_asked_to_review_its_competitors(browser, make, staff, company):
+    stage = make.CallStage()
+    make.Application(call=stage.call, organisation=company)
+    browser.sign_in(make.staff("programmes"))
+    typed = {"people": f"Kim <{staff.email}>"}
+    page = browser.fill("programmes.reviewers", typed, id=stage.id, expect=422)
+    assert "Their own company applies to this call." in page.main.text

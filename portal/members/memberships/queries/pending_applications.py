@@ -18,6 +18,7 @@ from portal.models import (
     StaffRole,
 )
 from portal.models.base import is_one_of
+from portal.platform.auth.roles import WAITS_AFTER_MERGE
 
 DECIDE = "decide"
 
@@ -33,7 +34,7 @@ def select_to_decide(person_id: UUID) -> TaskQuery:
     has_joined = exists().where(
         Affiliation.person_id == handler,
         Affiliation.organisation_id == MembershipApplication.organisation_id,
-        Affiliation.ends_at.is_(None),
+        Affiliation.ends_at.is_(None) | WAITS_AFTER_MERGE,
     )
     return (
         select(

@@ -26,7 +26,6 @@ from portal.members.memberships.service.memberships import start_membership
 from portal.members.memberships.service.status_changes import note_return
 from portal.members.memberships.workflow import JOINING
 from portal.members.organisations.queries.organisations import membership_of
-from portal.members.organisations.service import affiliations
 from portal.models import (
     Actor,
     EndReason,
@@ -39,6 +38,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.approvals import still_counts
+from portal.platform.auth.who import actor_of
 from portal.platform.cluster import today
 from portal.platform.versions import require_version
 
@@ -86,7 +86,7 @@ def assign_application(
     able = {person.id for person in applications_queries.handlers(now=now)}
     if handler.id not in able:
         raise Mistake("handler", NOT_A_HANDLER)
-    if affiliations.live_affiliation(handler.id, row.organisation_id):
+    if actor_of(handler, now=now).is_own(row.organisation_id):
         raise Mistake("handler", THEIRS)
     if row.handler_id == handler.id:
         return
