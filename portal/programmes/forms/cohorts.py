@@ -164,7 +164,8 @@ class EndForm(TerminationForm):
     def about(cls, *subjects: Participation, **_kwargs: object) -> Self:
         """Offer the waiting list to a company that keeps its place there, and to undo a mistake."""
         form, application = cls(), subjects[0].application
-        if not is_untouched(subjects[0]):
+        # A tick from an older page stays: without it, the participation would be ended instead.
+        if not (form.by_mistake.data or is_untouched(subjects[0])):
             del form.by_mistake
         if application is None or application.waiting_rank is None:
             del form.waits_again

@@ -127,7 +127,8 @@ class BookForm(BlankForm):
         form, ours = cls(), own_participations(current_actor())
         form.places = ours
         form.participation_id.choices = [SelectChoice(each.id, name_place(each)) for each in ours]
-        if len(ours) == 1:
+        # An older page may have offered another one, for which the last must not stand in.
+        if len(ours) == 1 and form.participation_id.data in {None, ours[0].id}:
             form.only_id = ours[0].id
             del form.participation_id
         return form

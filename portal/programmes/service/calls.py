@@ -128,9 +128,9 @@ def notify_contact(call: Call, *, actor: Actor) -> None:
 
 def edit_call(call: Call, terms: CallTerms, *, version: int, actor: Actor, now: datetime) -> None:
     """Change what a call says. An announced deadline only ever moves later, while it lasts."""
-    require_version(call, version, theirs={name: getattr(call, name) for name in asdict(terms)})
     if reason := rules.not_editable(call):
         raise Refused(reason)
+    require_version(call, version, theirs={name: getattr(call, name) for name in asdict(terms)})
     require_order(terms)
     if reason := rules.opening_moved(call, terms.opens_at, now=now):
         raise Mistake("opens_at", reason)

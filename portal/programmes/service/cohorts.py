@@ -336,8 +336,10 @@ def take_out(
     queries.lock_cohort(participation.cohort_id)  # before its requests, as whoever edits it
     query = select(FigureRequest).where(FigureRequest.participation_id == participation.id)
     requests = db.session.scalars(query.order_by(FigureRequest.id).with_for_update()).all()
+    if gone := rules.not_in_cohort(participation):
+        raise Refused(gone)
     if not queries.is_untouched(participation):
-        raise Refused(TOO_LATE)
+        raise Mistake("by_mistake", TOO_LATE)
     participation.reason = reason
     participation.save_reason(by_language)
     people = people_to_tell(participation, now=now)

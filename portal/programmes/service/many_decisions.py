@@ -15,7 +15,10 @@ from portal.programmes.rules import decisions as rules
 from portal.programmes.service import decisions
 from portal.programmes.service.decisions import DecisionWords
 
-NOTHING_LEFT = Sentence(N_("Somebody decided about these meanwhile. Look at the list again."))
+NOT_THEIRS = Sentence(
+    N_("Nothing was prepared now. You may not decide on all of these any more. Look at the list"
+       " again.")
+)  # fmt: skip
 NO_REVIEWS = Sentence(
     N_("Reviewers wrote nothing for these applicants. Write yourself what they should know.")
 )
@@ -39,6 +42,8 @@ def prepare_together(
     lock_applications(sorted(ids))
     feedback = queries.feedback_of(stage, ids)
     applications = queries.applications(ids, actor=actor)
+    if len(applications) < len(ids):  # a conflict of interest hides an application
+        raise Mistake("applications", NOT_THEIRS)
     require_undecided(stage, applications, actor=actor)
     without: list[Application] = []
     for application in applications:
@@ -62,8 +67,6 @@ def require_undecided(
     stage: CallStage, applications: Sequence[Application], *, actor: Actor
 ) -> None:
     """Refuse to decide on what was withdrawn or decided on since the list was opened."""
-    if not applications:
-        raise Mistake("applications", NOTHING_LEFT)
     ids = [each.id for each in applications]
     undecided = {row.id for row in queries.undecided_applications(stage, among=ids, actor=actor)}
     if gone := [each.applicant_name for each in applications if each.id not in undecided]:

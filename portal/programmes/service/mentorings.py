@@ -131,9 +131,9 @@ def change_mentoring(
     require_permission(policy.runs_mentoring(actor, mentoring))
     lock(mentoring.mentor)
     lock(mentoring)
-    require_version(mentoring, version, theirs={"goal": mentoring.goal, "hours": mentoring.hours})
     if reason := why_not_editable(mentoring):
         raise Refused(reason)
+    require_version(mentoring, version, theirs={"goal": mentoring.goal, "hours": mentoring.hours})
     if terms.hours > mentoring.hours:
         require_room_for_more(mentoring, terms, now=now)
         mentoring.raised_on = today(now=now)

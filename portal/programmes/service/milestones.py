@@ -139,11 +139,11 @@ def edit_milestone(
     if not policy.works_on_milestone(actor, milestone):
         raise NotAllowed
     lock(milestone)
-    theirs = {name: getattr(milestone, name) for name in asdict(words)}
-    require_version(milestone, version, theirs=theirs | {"owner_id": str(milestone.owner_id or "")})
     participation = milestone.participation
     if reason := cohort_rules.not_in_cohort(participation) or cohort_rules.not_editable(milestone):
         raise Refused(reason)
+    theirs = {name: getattr(milestone, name) for name in asdict(words)}
+    require_version(milestone, version, theirs=theirs | {"owner_id": str(milestone.owner_id or "")})
     require_own_person(words, participation, now=now, before=milestone.owner_id)
     if words.due_on != milestone.due_on:
         require_likely_day(participation, words.due_on, now=now)

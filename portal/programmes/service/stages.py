@@ -32,7 +32,7 @@ from portal.programmes.service import positions
 from portal.programmes.service.deadlines import announcing_later_answers
 
 TOO_MANY_FROM_TRADE = Sentence(N_("Write at most as many as there are reviews."))
-BLIND_STAYS = Sentence(N_("Reviews were handed in. Who reads blind goes on reading blind."))
+BLIND_STAYS = Sentence(N_("Reviews were handed in, so this cannot be changed any more."))
 ADVANCED_TO = Sentence(
     N_("A prepared decision sends an application on to this stage. Take the decision back first.")
 )

@@ -14,6 +14,7 @@ from portal.models import (
     ParticipationState,
     SessionState,
 )
+from tests.feature.programmes.open_forms import OpenForm
 from tests.feature.programmes.report_data import made
 from tests.feature.programmes.test_aid_of_places import PACKAGE, SIGNED
 from tests.feature.programmes.test_funder_reports_later import FINAL, numbers
@@ -330,3 +331,13 @@ def test_who_may_sign_hears_of_the_return(browser, another_browser, session, mak
     sent = session.scalars(select(OutgoingMail).where(OutgoingMail.subject.endswith("again")))
     asked = {each.recipient: "Sign the agreement" in each.text for each in sent}
     assert asked == {per.email: False, head.email: True}
+
+
+def test_aid_that_is_taken_back_at_that_moment_is_not_granted_again_undeclared(
+    browser, another_browser, colleague, left
+):
+    another_browser.sign_in(colleague)
+    used = WHY | {"amount": "2000"}
+    settling = OpenForm(another_browser, "programmes.settle_aid", used, id=left.id)
+    form = OpenForm(browser, "programmes.readmit", WHY, id=left.id)
+    assert form.refusal(meanwhile=settling.send).startswith("Somebody has just taken back aid")

@@ -13,6 +13,7 @@ from portal.models import (
     ParticipationState,
     Person,
 )
+from tests.feature.programmes.open_forms import OpenForm
 from tests.feature.programmes.records import actions, adds_up, approved, mails
 
 AGAIN = {"reason": "We meant Bris.", "waits_again": "y"}
@@ -231,3 +232,13 @@ def test_an_offer_comes_with_the_newest_agreement(browser, make, call, agreement
     browser.sign_in(team)
     browser.fill("programmes.promote", id=first.id)
     assert first.open_offer.agreement is newest
+
+
+def test_who_stops_being_next_at_that_moment_is_not_offered_the_place_without_a_reason(
+    browser, make, call, agreement, team
+):
+    application = waiting(make, call, "Brim", 2)
+    browser.sign_in(team)
+    form = OpenForm(browser, "programmes.promote", {}, id=application.id)
+    said = form.refusal(meanwhile=lambda: waiting(make, call, "Aurora", 1))
+    assert said == "Somebody else is next on the waiting list. Write why you pass them over."

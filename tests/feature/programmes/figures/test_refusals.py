@@ -1,0 +1,17 @@
+"""What people are told when figures came in, or are asked no more, while their page was open."""
+
+from portal.core import clock
+from tests.feature.programmes.open_forms import OpenForm
+
+
+def test_the_link_is_not_sent_on_once_the_figures_are_in(browser, another_browser, link):
+    form = OpenForm(browser, "figures.hand_over", {"email": "per@nordlys.example"}, token=link)
+    another_browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
+    assert form.refusal() == "These figures are in already."
+
+
+def test_a_figure_that_is_archived_at_that_moment_is_not_planned(browser, team, cohort, grants):
+    browser.sign_in(team)
+    form = OpenForm(browser, "programmes.plan_figures", {}, id=cohort.programme_id)
+    said = form.refusal(meanwhile=lambda: setattr(grants, "archived_at", clock.now()))
+    assert said == "This figure is not asked any more."
