@@ -277,11 +277,12 @@ def take_back(entry: AidEntry, form: TakeBackForm) -> ResponseReturnValue:
         return form.page(
             "aid/take_back.html", entry=entry, left=left, translated_text=translated_text
         )
-    cents, reason = ledger.cents_of(entry, form.amount.data), form.reason.data or ""
-    ledger.take_back(
-        entry, cents, amount=form.amount.data, reason=reason, key=form.key.data,
-        actor=current_actor(), now=request_time(),
-    )  # fmt: skip
+    if not ledger.written_under(form.key.data):  # after a first click, too little may be left
+        cents, reason = ledger.cents_of(entry, form.amount.data), form.reason.data or ""
+        ledger.take_back(
+            entry, cents, amount=form.amount.data, reason=reason, key=form.key.data,
+            actor=current_actor(), now=request_time(),
+        )  # fmt: skip
     flash(_("Taken back. Both lines stay in the ledger."))
     return back_to(entry.organisation)
 

@@ -74,7 +74,7 @@ SAME_NUMBER = Sentence(
 SAME_BACK = Sentence(
     N_("Just that was taken back today already. If you mean more of it, write what is different.")
 )
-MORE_THAN_GIVEN = Sentence(N_("That is more than was given. Take back at most what is left."))
+MORE_THAN_LEFT = Sentence(N_("That is more than is left of this grant."))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -327,7 +327,7 @@ def take_back(
         raise Mistake("reason", SAME_BACK)
     left, amount_left = queries.left_over(entry)
     if not 0 < cents <= left:
-        raise Refused(MORE_THAN_GIVEN)
+        raise Refused(MORE_THAN_LEFT)
     if amount is None and cents == left:  # worked back from cents, the rest would be some øre off
         amount = amount_left
     back = AidEntry(
@@ -356,7 +356,7 @@ def cents_of(entry: AidEntry, amount: int) -> int:
     lock_scheme(entry.scheme)
     cents, left = queries.left_over(entry)
     if amount > left:
-        raise Mistake("amount", MORE_THAN_GIVEN)
+        raise Mistake("amount", MORE_THAN_LEFT)
     if amount == left:
         return cents
     return min(max(round(entry.cents * amount / entry.amount), 1), cents)

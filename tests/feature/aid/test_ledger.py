@@ -240,7 +240,7 @@ def test_what_is_taken_back_frees_the_room_of_its_own_day(
                 stored_entry, 200_000_00, reason="Left early", actor=actor(staff), now=later
             )
             assert (back.granted_on, back.created_at) == (date(2025, 1, 10), later)
-        with transaction(), pytest.raises(Refused, match="more than was given"):
+        with transaction(), pytest.raises(Refused, match="more than is left"):
             stored_entry = db.session.get_one(AidEntry, entry.id)
             ledger.take_back(stored_entry, 1, reason="Again", actor=actor(staff), now=NOW)
         with transaction(writing=False):
