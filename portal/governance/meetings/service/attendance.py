@@ -23,7 +23,7 @@ from portal.governance.meetings.queries.members import (
 from portal.governance.meetings.queries.minutes import has_stepped_out
 from portal.governance.meetings.service.calls import call_people, renew_entry
 from portal.governance.meetings.service.corrected_seats import align_attendance
-from portal.governance.meetings.service.items import OPEN
+from portal.governance.meetings.service.items import CANCELLED, OPEN
 from portal.governance.meetings.service.letters import release_deputies
 from portal.governance.meetings.workflow import MEETING
 from portal.models import (
@@ -161,9 +161,7 @@ def step_out(
     may = policy.attends_item if person_id == actor.id else policy.prepares_item
     if not may(actor, item):
         raise NotAllowed
-    lock(item.meeting)
-    if item.meeting.state not in OPEN:
-        raise Refused(TOO_LATE)
+    lock_for_recusals(item.meeting)
     if person_id != actor.id and not takes_part(person_id, item.meeting, now=now):
         raise Mistake("person_id", NO_SEAT)
     row = has_stepped_out(item.id, person_id)
@@ -181,6 +179,15 @@ def step_out(
     else:
         row.reason = f"{row.reason}\n{reason}".strip()
     audit.record(MeetingAction.STEPPED_OUT, item, actor=actor, now=now)
+
+
+def lock_for_recusals(meeting: BodyMeeting) -> None:
+    """Lock a meeting, and refuse when it is cancelled or its minutes are sent."""
+    lock(meeting)
+    if meeting.state is BodyMeetingState.CANCELLED:
+        raise Refused(CANCELLED)
+    if meeting.state not in OPEN:
+        raise Refused(TOO_LATE)
 
 
 def takes_part(person_id: UUID, meeting: BodyMeeting, *, now: datetime) -> bool:
@@ -203,9 +210,7 @@ def readmit_to_item(item: AgendaItem, person_id: UUID, *, actor: Actor, now: dat
     """Let somebody back into an item. Who stepped out does not see it, and cannot do so."""
     if not policy.prepares_item(actor, item):
         raise NotAllowed
-    lock(item.meeting)
-    if item.meeting.state not in OPEN:
-        raise Refused(TOO_LATE)
+    lock_for_recusals(item.meeting)
     if row := has_stepped_out(item.id, person_id):
         db.session.delete(row)
         audit.record(MeetingAction.STEPPED_IN, item, actor=actor, now=now)

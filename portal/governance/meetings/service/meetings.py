@@ -236,6 +236,9 @@ def call_meeting(meeting: BodyMeeting, *, reason: str, actor: Actor, now: dateti
     """
     require_undissolved(meeting.body)
     lock(meeting)
+    is_planned = meeting.state is BodyMeetingState.PLANNED
+    if is_planned and (obstacle := rules.not_to_be_called(meeting, now=now)):
+        raise Refused(obstacle)  # before asking for a reason that would not help
     short_notice = check_notice(meeting, meeting.starts_at, reason, now=now)
     with db.session.no_autoflush:  # a meeting that is called has its moment
         MEETING.make("call", meeting, actor=actor, now=now)

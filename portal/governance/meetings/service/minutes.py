@@ -23,6 +23,7 @@ from portal.governance.meetings.queries.members import (
 )
 from portal.governance.meetings.queries.minutes import attendances, has_stepped_out, latest_minutes
 from portal.governance.meetings.service.corrected_seats import align_attendance
+from portal.governance.meetings.service.items import CANCELLED
 from portal.governance.meetings.service.letters import MINUTES, write_later
 from portal.governance.meetings.workflow import MEETING
 from portal.models import (
@@ -51,6 +52,7 @@ NOT_HELD = Sentence(N_("Say who came to the meeting first."))
 NOT_THERE = Sentence(N_("The minutes are approved by those who were there."))
 ANSWERED = Sentence(N_("Somebody has answered for your organisation already."))
 NOT_WAITING = Sentence(N_("These minutes do not wait to be approved."))
+SENT = Sentence(N_("The minutes are sent. To change them, choose “Correct the minutes” first."))
 TOO_FEW = N_(
     "“%(title)s” was decided, and too few were there: %(there)s, and it takes %(needed)s. Correct"
     " who came, or correct the resolution: put it off."
@@ -73,8 +75,10 @@ CORRECT_FIRST = Sentence(N_("Somebody asked for a correction. Open the minutes a
 def require_held(meeting: BodyMeeting) -> None:
     """Lock a meeting, and refuse unless it was held and its minutes are being written."""
     lock(meeting)
+    if meeting.state is BodyMeetingState.CANCELLED:
+        raise Refused(CANCELLED)
     if meeting.state is not BodyMeetingState.HELD:
-        raise Refused(NOT_HELD if meeting.state is BodyMeetingState.CALLED else NOT_WAITING)
+        raise Refused(SENT if meeting.state in rules.MINUTES_SENT else NOT_HELD)
 
 
 def write_item_minutes(
