@@ -335,6 +335,11 @@ def call_back(consultation: Consultation, *, actor: Actor, now: datetime) -> Non
     )
 
 
+def why_not_answerable(consultation: Consultation, *, now: datetime) -> Sentence | None:
+    """Say that it is too late or too early to say what became of the thoughts, if so."""
+    return why_not_editable(consultation) or rules.is_not_over(consultation, now=now)
+
+
 def answer_thoughts(
     consultation: Consultation,
     thoughts: Collection[ConsultationAnswer],
@@ -346,9 +351,7 @@ def answer_thoughts(
 ) -> None:
     """Say what became of some thoughts, and why."""
     lock(consultation)
-    if consultation.state is ConsultationState.ANSWERED:
-        raise Refused(TOLD_ALREADY)
-    if reason := rules.is_not_over(consultation, now=now):
+    if reason := why_not_answerable(consultation, now=now):
         raise Refused(reason)
     for thought in thoughts:
         require_verdict_seen(thought, verdict, version)

@@ -49,7 +49,9 @@ def consultation_thought(thought: ConsultationAnswer) -> ResponseReturnValue:
 def answer_thoughts(consultation: Consultation, form: VerdictForm) -> ResponseReturnValue:
     """Say what became of some thoughts; the next ones follow."""
     if not form.accepted:
-        return form.page("governance/consultations/answer.html", consultation=consultation)
+        closed = service.why_not_answerable(consultation, now=request_time())
+        page = "governance/consultations/answer.html"
+        return form.page(page, consultation=consultation, closed=closed)
     thoughts, verdict, version = form.chosen_thoughts(), form.verdict(), form.edited_version.data
     actor, now = current_actor(), request_time()
     service.answer_thoughts(consultation, thoughts, verdict, version=version, actor=actor, now=now)
