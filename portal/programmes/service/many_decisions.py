@@ -42,7 +42,7 @@ def prepare_together(
     lock_applications(sorted(ids))
     feedback = queries.feedback_of(stage, ids)
     applications = queries.applications(ids, actor=actor)
-    if len(applications) < len(ids):  # a conflict of interest hides an application
+    if len(applications) < len(set(ids)):  # a conflict of interest hides an application
         raise Mistake("applications", NOT_THEIRS)
     require_undecided(stage, applications, actor=actor)
     without: list[Application] = []

@@ -4,7 +4,7 @@ import pytest
 
 from portal.models import AidEntry, LinkState
 from tests.factories.base import days
-from tests.feature.governance.refusals import count, error_at, keep_open, overtaken, typed_in
+from tests.support.refusals import count, error_at, keep_open, overtaken, typed_in
 
 WHY = {"reason": "They paid it back."}
 

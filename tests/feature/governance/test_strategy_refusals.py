@@ -3,8 +3,8 @@
 import pytest
 
 from tests.factories.base import days
-from tests.feature.governance.refusals import error_at, keep_open, overtaken, typed_in
 from tests.feature.governance.test_changed_meanwhile import draft, thought_that_waits
+from tests.support.refusals import error_at, keep_open, overtaken, typed_in
 
 ANSWER = "governance.answer_thoughts"
 PUBLISHED = "The outcome is published, and contributors have been told."

@@ -3,8 +3,8 @@
 import pytest
 
 from portal.models import HelpState, InitiativeContract, InitiativePerson, InitiativeState
-from tests.feature.governance.refusals import count, error_at, typed_in
 from tests.feature.initiatives.request_steps import NOW, answer, ask, only
+from tests.support.refusals import count, error_at, typed_in
 
 pytestmark = pytest.mark.usefixtures("that_day")
 

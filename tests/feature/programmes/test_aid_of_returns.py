@@ -14,10 +14,10 @@ from portal.models import (
     ParticipationState,
     SessionState,
 )
-from tests.feature.programmes.open_forms import OpenForm
 from tests.feature.programmes.report_data import made
 from tests.feature.programmes.test_aid_of_places import PACKAGE, SIGNED
 from tests.feature.programmes.test_funder_reports_later import FINAL, numbers
+from tests.support.open_forms import OpenForm
 
 pytestmark = pytest.mark.both_databases
 

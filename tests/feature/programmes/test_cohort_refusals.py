@@ -5,7 +5,7 @@ from sqlalchemy import select
 
 from portal.models import Affiliation, CohortState, MilestoneState, ParticipationState
 from tests.factories.base import days
-from tests.feature.programmes.open_forms import OpenForm
+from tests.support.open_forms import OpenForm
 
 WHY = {"reason": "They said so."}
 MISTAKE = {"reason": "Another was meant.", "by_mistake": "y"}

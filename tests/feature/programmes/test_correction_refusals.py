@@ -5,8 +5,8 @@ from sqlalchemy import select
 
 from portal.models import Affiliation, AffiliationRole, Section
 from tests.factories.base import days
-from tests.feature.programmes.open_forms import OpenForm, unchanged
 from tests.feature.programmes.test_corrections import call, correct, sent
+from tests.support.open_forms import OpenForm, unchanged
 
 __all__ = ["call", "sent"]
 

@@ -10,7 +10,7 @@ from tests.factories.base import days
 from tests.feature.excellence.assessments.conftest import PDF
 from tests.feature.excellence.assessments.test_earlier_label import gold
 from tests.feature.excellence.assessments.test_results import report
-from tests.feature.governance.refusals import count, error_at, keep_open, typed_in
+from tests.support.refusals import count, error_at, keep_open, typed_in
 
 
 def test_no_assessment_begins_without_indicators(browser, session, office):

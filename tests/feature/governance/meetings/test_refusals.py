@@ -7,7 +7,7 @@ from portal.models import AgendaItem, FollowUp, Recusal, Resolution, WrittenProc
 from tests.factories.base import days
 from tests.feature.governance.meetings.conftest import seats
 from tests.feature.governance.meetings.test_written_procedures import proposal
-from tests.feature.governance.refusals import (
+from tests.support.refusals import (
     change,
     count,
     error_at,

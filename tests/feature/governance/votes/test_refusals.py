@@ -5,7 +5,8 @@ import pytest
 from portal.governance.votes.service.candidates import MOST
 from portal.models import Ballot, BallotDeputy, BallotKind, BallotOption, BallotState, BodyKind
 from tests.factories.base import days
-from tests.feature.governance.refusals import (
+from tests.feature.governance.votes.conftest import end
+from tests.support.refusals import (
     change,
     count,
     error_at,
@@ -13,7 +14,6 @@ from tests.feature.governance.refusals import (
     overtaken,
     typed_in,
 )
-from tests.feature.governance.votes.conftest import end
 
 NEW = {
     "title_en": "Higher fees",

@@ -2,7 +2,7 @@
 
 from portal.models import CohortState
 from tests.factories.base import days
-from tests.feature.programmes.open_forms import OpenForm, refusal_of_button
+from tests.support.open_forms import OpenForm, refusal_of_button
 
 
 def test_no_call_is_drafted_for_a_cohort_that_was_cancelled_meanwhile(browser, cohort):

@@ -1,7 +1,7 @@
 """What people are told when figures came in, or are asked no more, while their page was open."""
 
 from portal.core import clock
-from tests.feature.programmes.open_forms import OpenForm
+from tests.support.open_forms import OpenForm
 
 
 def test_the_link_is_not_sent_on_once_the_figures_are_in(browser, another_browser, link):

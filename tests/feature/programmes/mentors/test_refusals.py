@@ -4,7 +4,7 @@ import pytest
 
 from portal.models import CohortState, ParticipationState
 from tests.factories.base import days
-from tests.feature.programmes.open_forms import OpenForm, refusal_of_button
+from tests.support.open_forms import OpenForm, refusal_of_button
 
 WHY = {"reason": "They said so."}
 TOPIC = {"topic": "Our prices abroad"}

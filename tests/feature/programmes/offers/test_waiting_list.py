@@ -13,8 +13,8 @@ from portal.models import (
     ParticipationState,
     Person,
 )
-from tests.feature.programmes.open_forms import OpenForm
 from tests.feature.programmes.records import actions, adds_up, approved, mails
+from tests.support.open_forms import OpenForm
 
 AGAIN = {"reason": "We meant Bris.", "waits_again": "y"}
 

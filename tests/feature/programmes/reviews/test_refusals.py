@@ -5,9 +5,9 @@ from sqlalchemy import select
 
 from portal.models import ApplicationState, InterviewTime
 from tests.factories.base import days
-from tests.feature.programmes.open_forms import OpenForm, refusal_of_button
 from tests.feature.programmes.reviews.test_interviews import TIMES, invited
 from tests.feature.programmes.reviews.test_late_changes import case, turn_down
+from tests.support.open_forms import OpenForm, refusal_of_button
 
 __all__ = ["case", "invited"]
 OVER = "This call is over. Its stages stay as they were."

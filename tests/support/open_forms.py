@@ -1,12 +1,10 @@
 """A form that stays open while other things happen, and what its writer is told of them."""
 
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
-from unittest.mock import patch
+from contextlib import contextmanager, nullcontext
 
 from portal.extensions import db
-from portal.web import view_wrapper
 from tests.support.browser import data_to_submit, filled_in
+from tests.support.refusals import before_saving
 
 #: What a visit writes, whatever comes of it.
 OF_VISITS = {"login_session", "throttle"}
@@ -56,19 +54,14 @@ class OpenForm:
 @contextmanager
 def unchanged(session, *, but_for=None):
     """Fail if anything is saved, other than what `but_for` does just before a deed begins."""
-    before, store_files = [stored(session)], view_wrapper.store_files
-    waiting = [but_for] if but_for else []
+    before = [stored(session)]
 
-    def interrupt(form):  # here a request is between its two transactions
-        if waiting:
-            # In a thread, as another request would be: it must not share this one's context.
-            with ThreadPoolExecutor(1) as pool:
-                pool.submit(waiting.pop()).result()
-            before.append(stored(session))
-            session.commit()
-        store_files(form)
+    def interrupt():
+        but_for()
+        before.append(stored(session))
+        session.commit()
 
-    with patch.object(view_wrapper, "store_files", interrupt):
+    with before_saving(interrupt) if but_for else nullcontext():
         yield
     assert stored(session) == before[-1]
 

@@ -1,5 +1,6 @@
 """Forms that are refused: kept open for a while, or overtaken while they are sent."""
 
+from contextlib import contextmanager
 from contextvars import Context
 from unittest.mock import patch
 
@@ -16,16 +17,23 @@ def keep_open(browser, endpoint, answers=None, **where):
     return lambda expect: browser.send(endpoint, typed | (answers or {}), expect=expect, **where)
 
 
-def overtaken(send, other, *, expect):
-    """Send a form, and let `other` happen after its answers were accepted, before it is saved."""
+@contextmanager
+def before_saving(other):
+    """Let `other` happen once, after a form's answers were accepted and before they are saved."""
     store_files, waiting = view_wrapper.store_files, [other]
 
-    def let_other_pass(form):
+    def let_other_pass(form):  # here a request is between its two transactions
         if waiting:
             Context().run(waiting.pop())  # so that the two requests share nothing
         store_files(form)
 
     with patch.object(view_wrapper, "store_files", let_other_pass):
+        yield
+
+
+def overtaken(send, other, *, expect):
+    """Send a form, and let `other` happen just before it is saved."""
+    with before_saving(other):
         return send(expect)
 
 
