@@ -110,9 +110,7 @@ class GuardedRequest:
     def show_again(self, subjects: tuple[object, ...]) -> Response:
         """Show the form filled in with what was sent, unread, for its writer to send it."""
         if find_actor():
-            flash(
-                _("Nothing is sent yet. This is what you wrote: look at it, and send it."), "info"
-            )
+            flash(_("Nothing is sent yet. This is what you wrote."), "info")
         response = self.answer(subjects)
         unsent_forms.forget_shown()
         return response
