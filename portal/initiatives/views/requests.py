@@ -63,12 +63,6 @@ def is_shut(help_request: HelpRequest, move: str, form: Form) -> bool:
     return not form.accepted and not HELP.offers(move, help_request, actor=current_actor())
 
 
-def is_correctable(help_request: HelpRequest) -> bool:
-    """Tell whether the visitor can still put right how much a company got."""
-    answers = policy.answers_request(current_actor(), help_request)
-    return answers and queries.can_be_corrected(help_request, now=request_time())
-
-
 def render_request(help_request: HelpRequest, form: Form) -> tuple[str, int]:
     """Show a request, perhaps with what was wrong with what somebody sent on its page."""
     actor, now = current_actor(), request_time()
@@ -83,7 +77,7 @@ def render_request(help_request: HelpRequest, form: Form) -> tuple[str, int]:
         ours=ours,
         is_offered=rules.is_offered(help_request.item),
         no_member=service.missing_membership(help_request, now=now) if offered else None,
-        is_correctable=is_correctable(help_request),
+        is_correctable=queries.can_be_corrected(help_request, now=now),
         by_nobody=ours and queries.is_answered_by_nobody(help_request, now=now),
         is_late=help_request.state is HelpState.ASKED and rules.is_late(help_request, day),
         unknown=None if ours else queries.unknown_aid(help_request, today=day),
