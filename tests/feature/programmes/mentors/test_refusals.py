@@ -57,6 +57,33 @@ def test_an_hour_is_not_booked_for_a_place_that_is_left_at_that_moment(
     assert said == "Choose a company of yours that takes part."
 
 
+@pytest.mark.parametrize(
+    ("who", "status", "sentence"),
+    [("founder", 404, "or it is not for you."), ("staff", 422, "None of yours does now.")],
+)
+def test_the_topic_stays_when_the_only_place_was_left_meanwhile(
+    browser, make, company, founder, colleague, hour, leave, who, status, sentence
+):
+    make.Affiliation(person=colleague, organisation=company)  # staff go on seeing the hour
+    browser.sign_in(founder if who == "founder" else colleague)
+    form = OpenForm(browser, "mentors.book", TOPIC, id=hour.id)
+    leave()
+    page = form.send(status)
+    assert sentence in page.main.text
+    assert TOPIC["topic"] in page.main.text
+
+
+def test_the_goal_stays_when_the_last_mentor_was_taken_meanwhile(
+    browser, make, team, mentor, place
+):
+    browser.sign_in(team)
+    form = OpenForm(browser, "mentors.match", {"goal": "Sell abroad", "hours": 2}, id=place.id)
+    form.data["mentor_id"] = str(mentor.id)
+    make.Mentoring(mentor=mentor, participation=place)
+    assert form.refusal(at="mentor_id").startswith("Choose from what is offered now.")
+    assert "There is no mentor who could follow this company." in form.send(422).main.text
+
+
 def test_an_absence_that_is_over_is_not_saved(browser, ola, mentor):
     browser.sign_in(ola)
     typed = {"away_from": days(-9).date(), "away_until": days(-3).date(), "reason": "At sea."}
