@@ -45,7 +45,9 @@ def test_candidates_on_the_ballot_and_in_its_protocol(app, browser, session, mak
 @pytest.mark.parametrize("is_office", [True, False])
 def test_lists_of_a_meeting_show_addresses_only_to_the_office(browser, make, is_office):
     body, people = make.Body(), []
-    item = make.AgendaItem(meeting__body=body, meeting__starts_at=days(-0.01))
+    item = make.AgendaItem(
+        meeting__body=body, meeting__starts_at=days(-0.01), meeting__state="held"
+    )
     for name in ("Nordlys", "Havbris"):
         firm = make.Organisation(display_name=name)
         people.append(make.colleague(firm, name="Liv Moe"))

@@ -184,10 +184,15 @@ def step_out(
 def lock_for_recusals(meeting: BodyMeeting) -> None:
     """Lock a meeting, and refuse when it is cancelled or its minutes are sent."""
     lock(meeting)
+    if reason := why_no_recusals(meeting):
+        raise Refused(reason)
+
+
+def why_no_recusals(meeting: BodyMeeting) -> Sentence | None:
+    """Say that it is too late to step out of an item or back into it, if so."""
     if meeting.state is BodyMeetingState.CANCELLED:
-        raise Refused(CANCELLED)
-    if meeting.state not in OPEN:
-        raise Refused(TOO_LATE)
+        return CANCELLED
+    return None if meeting.state in OPEN else TOO_LATE
 
 
 def takes_part(person_id: UUID, meeting: BodyMeeting, *, now: datetime) -> bool:

@@ -144,8 +144,13 @@ def why_not_droppable(item: AgendaItem, *, now: datetime) -> Sentence | None:
 
 def require_not_dropped(item: AgendaItem) -> None:
     """Refuse to go on with an item that was dropped."""
-    if item.drop_reason:
-        raise Refused(DROPPED)
+    if reason := why_dropped(item):
+        raise Refused(reason)
+
+
+def why_dropped(item: AgendaItem) -> Sentence | None:
+    """Say that an item was dropped, if so."""
+    return DROPPED if item.drop_reason else None
 
 
 def edit_item(

@@ -75,10 +75,22 @@ CORRECT_FIRST = Sentence(N_("Somebody asked for a correction. Open the minutes a
 def require_held(meeting: BodyMeeting) -> None:
     """Lock a meeting, and refuse unless it was held and its minutes are being written."""
     lock(meeting)
+    if reason := why_not_writable(meeting):
+        raise Refused(reason)
+
+
+def why_not_writable(meeting: BodyMeeting) -> Sentence | None:
+    """Say that it is too early or too late to write the minutes of a meeting, if so."""
     if meeting.state is BodyMeetingState.CANCELLED:
-        raise Refused(CANCELLED)
-    if meeting.state is not BodyMeetingState.HELD:
-        raise Refused(SENT if meeting.state in rules.MINUTES_SENT else NOT_HELD)
+        return CANCELLED
+    if meeting.state in rules.MINUTES_SENT:
+        return SENT
+    return None if meeting.state is BodyMeetingState.HELD else NOT_HELD
+
+
+def why_not_answerable(meeting: BodyMeeting) -> Sentence | None:
+    """Say that the minutes of a meeting do not wait for approval, if so."""
+    return None if meeting.state is BodyMeetingState.MINUTED else NOT_WAITING
 
 
 def write_item_minutes(
@@ -349,8 +361,8 @@ def own_answers(
     A correction that they asked for as both is changed or taken back as both.
     """
     lock(meeting)
-    if meeting.state is not BodyMeetingState.MINUTED:
-        raise Refused(NOT_WAITING)
+    if reason := why_not_answerable(meeting):
+        raise Refused(reason)
     own = [row for row in attendances(meeting) if row.was_there and row.seat.person_id == actor.id]
     members = approval.own_members_there(meeting, actor=actor)
     corrections = {row.correction for row in own if row.correction}

@@ -60,7 +60,8 @@ def step_out(item: AgendaItem, form: StepOutForm) -> ResponseReturnValue:
     if not form.accepted:
         leads = policy.prepares_item(current_actor(), item)
         out = queries.recusals_of(item) if leads else ()
-        return form.page("governance/meetings/step_out.html", item=item, out=out)
+        closed = service.why_no_recusals(item.meeting)
+        return form.page("governance/meetings/step_out.html", item=item, out=out, closed=closed)
     reason, actor, person_id = form.reason.data or "", current_actor(), form.chosen_person_id()
     if address := form.chosen_address():
         person_id = service.find_representative(item.meeting, address, now=request_time())

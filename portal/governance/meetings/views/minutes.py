@@ -20,6 +20,7 @@ from portal.governance.meetings.queries import (
 )
 from portal.governance.meetings.queries.members import day_of
 from portal.governance.meetings.service import minutes as service, resolutions as resolution_service
+from portal.governance.meetings.service.items import why_dropped
 from portal.governance.meetings.views.items import to_meeting
 from portal.governance.meetings.views.meetings import redirect_to_meeting
 from portal.governance.meetings.workflow import MEETING
@@ -41,9 +42,9 @@ def write_minutes(item: AgendaItem, form: MinutesForm) -> ResponseReturnValue:
     """Write what the minutes say of an item."""
     if not form.accepted:
         corrections = approval.corrections_to_make(item.meeting, actor=current_actor())
-        return form.page(
-            "governance/meetings/write_minutes.html", item=item, corrections=corrections
-        )
+        closed = service.why_not_writable(item.meeting)
+        page = "governance/meetings/write_minutes.html"
+        return form.page(page, item=item, corrections=corrections, closed=closed)
     text, version, actor = form.minutes_text.data or "", form.edited_version.data, current_actor()
     service.write_item_minutes(item, text, version=version, actor=actor, now=request_time())
     flash(_("Saved."), "good")
@@ -55,17 +56,15 @@ def write_minutes(item: AgendaItem, form: MinutesForm) -> ResponseReturnValue:
 def resolve(item: AgendaItem, form: ResolutionForm) -> ResponseReturnValue:
     """Write down what was resolved about an item."""
     if not form.accepted:
-        quorum = form.there.quorum
-        return form.page("governance/meetings/resolve.html", item=item, quorum=quorum)
-    arguments = {
-        "key": form.key.data,
-        "replaces": form.replaces,
-        "seen_numbers": form.resolved.data,
-    }
+        closed = service.why_not_writable(item.meeting) or why_dropped(item)
+        page = "governance/meetings/resolve.html"
+        return form.page(page, item=item, quorum=form.there.quorum, closed=closed)
     resolution = resolution_service.resolve_item(
         item,
         form.words(),
-        **arguments,
+        key=form.key.data,
+        replaces=form.replaces,
+        seen_numbers=form.resolved.data,
         votes=form.votes(),
         actor=current_actor(),
         now=request_time(),
@@ -191,7 +190,8 @@ def approve_minutes(meeting: BodyMeeting) -> ResponseReturnValue:
 def ask_correction(meeting: BodyMeeting, form: CorrectionForm) -> ResponseReturnValue:
     """Ask for a correction as somebody who was there."""
     if not form.accepted:
-        return form.page("governance/meetings/correction.html", meeting=meeting)
+        closed = service.why_not_answerable(meeting)
+        return form.page("governance/meetings/correction.html", meeting=meeting, closed=closed)
     text, actor = form.correction.data or "", current_actor()
     service.ask_correction(meeting, text, actor=actor, now=request_time())
     flash(_("Those who lead the body are told."), "good")

@@ -215,7 +215,9 @@ def test_an_item_is_dropped_with_a_reason_once_people_have_the_agenda(
     assert "The board borrows a million." not in page.text
     browser.send("governance.edit_item", item(), id=loan.id, expect=409)
     meeting.starts_at, meeting.state = days(-1), BodyMeetingState.HELD
-    browser.fill("governance.resolve", {"outcome": "noted"}, id=loan.id, expect=409)
+    assert "This item was dropped." in browser.get("governance.resolve", id=loan.id).main.text
+    noted = item(outcome="noted", text="Noted.", audience="body")
+    browser.send("governance.resolve", noted, id=loan.id, expect=409)
     browser.press("governance.meeting", "Send the minutes", id=meeting.id)
     page = browser.get("governance.minutes", id=meeting.id)
     assert "Dropped before the meeting: The bank said no." in page.text

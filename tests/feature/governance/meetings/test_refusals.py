@@ -49,6 +49,32 @@ def close(secretary, past_meeting, item):
     return close
 
 
+def said_instead(page):
+    """Return what a page says in place of its form."""
+    assert not page.select("main form")
+    return page.select_one("main .banner").text
+
+
+@pytest.mark.parametrize("how", ["send", "cancel"])
+@pytest.mark.parametrize(
+    ("page", "sentence"), [("write_minutes", SENT), ("resolve", SENT), ("step_out", WRITTEN)]
+)
+def test_a_form_says_on_opening_that_it_is_too_late(office, item, close, page, sentence, how):
+    close(how)
+    said = said_instead(office.get(f"governance.{page}", id=item.id))
+    assert (sentence if how == "send" else CANCELLED) in said
+
+
+def test_no_correction_is_asked_of_minutes_that_were_opened_again(
+    browser, secretary, per, item, close
+):
+    close("send")
+    secretary.press("governance.minutes", "Correct the minutes", id=item.meeting_id)
+    browser.sign_in(per)
+    page = browser.get("governance.ask_correction", id=item.meeting_id)
+    assert "These minutes do not wait to be approved." in said_instead(page)
+
+
 @pytest.mark.parametrize(("how", "sentence"), [("send", SENT), ("cancel", CANCELLED)])
 @pytest.mark.parametrize("page", ["governance.write_minutes", "governance.resolve"])
 def test_who_writes_minutes_too_late_reads_why(office, session, item, close, page, how, sentence):
@@ -64,7 +90,8 @@ def test_who_writes_minutes_too_late_reads_why(office, session, item, close, pag
 
 def test_minutes_wait_until_somebody_has_said_who_came(office, meeting):
     [item] = meeting.items
-    page = office.fill("governance.write_minutes", {"minutes_text": TYPED}, id=item.id, expect=409)
+    assert "Say who came" in said_instead(office.get("governance.write_minutes", id=item.id))
+    page = office.send("governance.write_minutes", {"minutes_text": TYPED}, id=item.id, expect=409)
     assert "Say who came to the meeting first." in page.main.text
     assert not item.minutes_text
 
