@@ -21,6 +21,11 @@ FULL = Sentence(N_("At most 100 people can stand for election."))
 MOST = 100
 
 
+def why_no_candidates(ballot: Ballot) -> Sentence | None:
+    """Say that a vote is no election, if so."""
+    return None if ballot.kind is BallotKind.ELECTION else NO_ELECTION
+
+
 def add_candidate(
     ballot: Ballot,
     address: str,
@@ -32,8 +37,8 @@ def add_candidate(
 ) -> BallotOption:
     """Put somebody on the list of an election, perhaps for an organisation."""
     require_draft(ballot, actor=actor)
-    if ballot.kind is not BallotKind.ELECTION:
-        raise Refused(NO_ELECTION)
+    if reason := why_no_candidates(ballot):
+        raise Refused(reason)
     person = queries.person(address)
     if person is None:
         raise Mistake("address", NOBODY)

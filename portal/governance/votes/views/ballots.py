@@ -101,7 +101,8 @@ def edit_ballot(ballot: Ballot, form: EditBallotForm) -> ResponseReturnValue:
 def candidates(ballot: Ballot, form: CandidateForm) -> ResponseReturnValue:
     """List who stands for election, and add somebody."""
     if not form.accepted:
-        return form.page("governance/votes/candidates.html", ballot=ballot)
+        closed = candidates_service.why_no_candidates(ballot)
+        return form.page("governance/votes/candidates.html", ballot=ballot, closed=closed)
     added = candidates_service.add_candidate(
         ballot,
         form.address.data,

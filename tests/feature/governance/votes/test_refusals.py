@@ -6,6 +6,7 @@ from portal.governance.votes.service.candidates import MOST
 from portal.models import Ballot, BallotDeputy, BallotKind, BallotOption, BallotState, BodyKind
 from tests.factories.base import days
 from tests.feature.governance.votes.conftest import end
+from tests.support.open_forms import OpenForm
 from tests.support.refusals import (
     change,
     count,
@@ -73,9 +74,20 @@ def test_a_candidate_needs_an_account(office, session, election):
 
 def test_nobody_stands_in_a_vote_on_a_resolution(office, session, make):
     ballot, answers = make.ballot("draft"), {"address": make.Person().email}
-    page = office.fill("governance.candidates", answers, id=ballot.id, expect=409)
+    opened = office.get("governance.candidates", id=ballot.id)
+    assert "This is a vote on a resolution." in opened.main.text
+    assert not opened.select("main form")
+    page = office.send("governance.candidates", answers, id=ballot.id, expect=409)
     assert "This is a vote on a resolution. Nobody stands for election." in page.main.text
     assert count(session, BallotOption) == 3
+
+
+def test_words_on_a_candidate_stay_when_the_election_was_announced(office, make, election):
+    ballot = election(0, state=BallotState.DRAFT)
+    typed = {"address": make.Person().email, "about_them": "She makes films."}
+    form = OpenForm(office, "governance.candidates", typed, id=ballot.id)
+    ballot.state = BallotState.SCHEDULED
+    assert form.refusal().startswith("Members know of this vote.")
 
 
 def test_the_last_place_on_the_list_is_given_and_no_more(office, session, make, election):
