@@ -168,9 +168,9 @@ def edit_event(
     """Change what an event says. When and where it is only moves once people know it."""
     require_staff(actor=actor)
     lock_to_offer(event.id)
-    require_version(event, version, theirs=saved_answers(event, terms.columns()))
     if reason := rules.why_not_editable(event, now=now):
         raise Refused(reason)
+    require_version(event, version, theirs=saved_answers(event, terms.columns()))
     terms = with_following_deadline(event, terms)
     check_dates(terms)
     check_audience(terms, event)
@@ -269,12 +269,12 @@ def move_event(
     """Hold an event at another time or place. Registrations stand, and everybody is told."""
     require_staff(actor=actor)
     lock_to_offer(event.id)
-    names = (*WHEN_AND_WHERE, "address")
-    require_version(event, version, theirs=saved_answers(event, names))
     if event.state is EventState.DRAFT:
         raise Refused(NOT_PUBLISHED)
     if refused := rules.why_not_editable(event, now=now):
         raise Refused(refused)
+    names = (*WHEN_AND_WHERE, "address")
+    require_version(event, version, theirs=saved_answers(event, names))
     require_possible_times(event, to, now=now)
     changed = [name for name in names if getattr(event, name) != getattr(to, name)]
     if not changed:

@@ -143,9 +143,9 @@ def edit_text(
     article: Article, text: Text, *, version: int | None, actor: Actor, now: datetime
 ) -> ArticleRevision:
     """Write a new version. Readers of a live article keep the old one until it is published."""
-    require_version(article, version, theirs=text_values(queries.newest_version(article)))
     if reason := rules.why_closed(article):
         raise Refused(reason)
+    require_version(article, version, theirs=text_values(queries.newest_version(article)))
     newest = queries.newest_version(article)
     if is_same_text(newest, text):
         return newest
@@ -175,9 +175,9 @@ def edit_details(
     article: Article, details: Details, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
     """Change the details of an article; readers of a live one see it at once."""
-    require_version(article, version, theirs=detail_values(article))
     if reason := rules.why_closed(article):
         raise Refused(reason)
+    require_version(article, version, theirs=detail_values(article))
     was_public = rules.is_public(article, now=now)
     change_address(article, details.slug or article.slug, now=now)
     article.language, article.byline = details.language, details.byline

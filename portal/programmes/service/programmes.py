@@ -146,9 +146,9 @@ def edit_cohort(
     cohort: Cohort, terms: CohortTerms, *, version: int, actor: Actor, now: datetime
 ) -> None:
     """Change a cohort's terms; there are never fewer places than are held."""
-    require_version(cohort, version, theirs=field_values(cohort, terms))
     if reason := why_not_editable(cohort):
         raise Refused(reason)
+    require_version(cohort, version, theirs=field_values(cohort, terms))
     require_order(terms)
     if terms.ends_on < cohort.ends_on:
         require_no_session_after(cohort, terms.ends_on)

@@ -98,9 +98,9 @@ def fill_in(
     require_permission(policy.writes_review(actor, review))
     lock_criteria(review.stage)
     lock(review)
-    require_version(review, version, theirs=saved_answers(review))
     if reason := rules.not_editable(review):
         raise Refused(reason)
+    require_version(review, version, theirs=saved_answers(review))
     finished = finished or review.state is ReviewState.SUBMITTED
     if finished:
         require_complete(review.stage.criteria, opinion)

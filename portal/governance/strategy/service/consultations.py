@@ -136,11 +136,11 @@ def edit_consultation(
 ) -> None:
     """Change a consultation; one that is open can last longer and ask more people."""
     lock(consultation)
+    if reason := why_not_editable(consultation):
+        raise Refused(reason)
     stored_values = {name: getattr(consultation, name) for name in asdict(terms)}
     stored_bodies = {"bodies": [body.id for body in consultation.bodies]}
     require_version(consultation, version, theirs=stored_values | stored_bodies)
-    if reason := why_not_editable(consultation):
-        raise Refused(reason)
     terms = with_assembly(terms, bodies)
     if consultation.state is ConsultationState.PUBLISHED:
         require_possible_days(consultation, terms, now=now)

@@ -84,6 +84,14 @@ def test_a_review_is_not_saved_once_its_stage_is_over(browser, case):
     assert form.refusal() == "This stage is over for the application. Your review stays as it is."
 
 
+def test_a_review_saved_in_another_tab_is_not_promised_a_second_try_after_its_stage(browser, case):
+    browser.sign_in(case.review.reviewer.person)
+    form = OpenForm(browser, "programmes.review", {"note": "A strong team."}, id=case.review.id)
+    OpenForm(browser, "programmes.review", {"note": "A team."}, id=case.review.id).send()
+    case.application.state = ApplicationState.UNSUCCESSFUL
+    assert form.refusal().startswith("This stage is over for the application.")
+
+
 def test_a_review_is_not_handed_in_without_what_is_added_at_that_moment(browser, make, read, case):
     browser.sign_in(case.review.reviewer.person)
     typed = {"note": "A strong team.", "finished": "y"}
