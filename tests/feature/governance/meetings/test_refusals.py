@@ -216,3 +216,11 @@ def test_nothing_is_sent_to_a_body_whose_last_member_has_left(
     assert sentence in refusal.text
     assert TYPED in refusal.text
     assert (count(session, WrittenProcedure), mails()) == (0, [])
+
+
+def test_who_leads_still_reads_why_somebody_stepped_out(office, make, item, per, close):
+    make.Recusal(item=item, person=per, reason="Owns the seller.")
+    close("send")
+    page = office.get("governance.step_out", id=item.id)
+    assert WRITTEN in said_instead(page)
+    assert "Owns the seller." in page.main.text
