@@ -3,8 +3,9 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import Affiliation, ConsultationState, ThoughtOutcome
+from portal.models import Affiliation, ConsultationState, OutgoingMail, ThoughtOutcome
 from tests.factories import days
+from tests.feature.excellence.assessments.test_evidence import work_off
 from tests.support.browser import data_to_submit
 from tests.support.own_data import in_copy
 
@@ -54,10 +55,13 @@ def test_no_page_tells_before_where_it_went(browser, make, state, is_read):
         assert ("What it led to" in page) is reads
 
 
+@pytest.mark.parametrize("state", ["adopted", "replaced"])
 @pytest.mark.parametrize("kind", ["aim", "action"])
-def test_a_corrected_reason_leaves_a_thought_in_the_version_that_it_went_into(browser, make, kind):
+def test_a_corrected_reason_leaves_a_thought_in_the_version_that_it_went_into(
+    browser, make, kind, state
+):
     consultation = make.Consultation(opens_on=days(-9).date(), closes_on=days(-2).date())
-    action = make.StrategyAction()
+    action = make.StrategyAction(aim__strategy__state=state)
     part = action.aim if kind == "aim" else action
     thought = make.ConsultationAnswer(
         response=make.ConsultationResponse(consultation=consultation, sent_at=days(-3)),
@@ -146,3 +150,30 @@ def test_others_follow_a_thought_to_its_result_and_strangers_where_it_is_public(
     browser.sign_in(make.colleague(make.voting_member(), "member"))
     page = browser.get("governance.consultation_thought", id=thought.id).main.text
     assert [words for words in way if words not in page] == []
+
+
+def test_who_binds_the_company_hears_of_a_thought_whose_author_has_left(
+    app, browser, session, make
+):
+    consultation, thought = answered_thought(make)
+    organisation = thought.response.organisation
+    thought.response.author = make.Person()
+    boss = make.colleague(organisation, "administrator")
+    make.colleague(organisation, "member")
+    browser.sign_in(make.staff("membership"))
+    browser.press("governance.consultation", "Publish what became of it", id=consultation.id)
+    work_off(app)
+    assert session.scalars(select(OutgoingMail.recipient)).all() == [boss.email]
+
+
+def test_once_it_is_closed_a_company_reads_what_it_chose(browser, make):
+    consultation, thought = answered_thought(make)
+    options = [{"en": "Oslo", "nb": "Oslo"}, {"en": "Abroad", "nb": "Utlandet"}]
+    for number, asked in ((2, {"kind": "choice", "options": options}), (4, {"kind": "rating"})):
+        question = make.ConsultationQuestion(consultation=consultation, **asked)
+        make.ConsultationAnswer(
+            response=thought.response, question=question, text="", number=number
+        )
+    browser.sign_in(make.colleague(thought.response.organisation, "administrator"))
+    page = browser.get("governance.consultation_response", id=thought.response_id)
+    assert [each.text for each in page.select("main .said")] == [thought.text, "Abroad", "4"]

@@ -129,3 +129,11 @@ def test_a_rating_settles_no_number_that_the_company_has_not_seen(browser, anoth
     for rating in ("5", "4"):
         another_browser.send("initiatives.rate", anew | {"rating": rating}, id=agreed.id)
     assert agreed.rating == 4
+
+
+def test_who_gives_up_the_lead_lands_on_a_page_that_is_still_theirs(browser, make, expert):
+    make.InitiativePerson(initiative=expert.initiative, role="lead")
+    browser.sign_in(expert.person, now=NOW)
+    browser.fill("initiatives.change_person", {"role": "expert"}, id=expert.id)
+    assert "Saved." in browser.open("GET", browser.response.location).text
+    browser.get("initiatives.change_person", id=expert.id, expect=403)

@@ -327,3 +327,13 @@ def test_going_on_from_an_older_tab_empties_no_score(browser, session, expert, f
     assert [each.text for each in page.select(".theirs p")] == ["3", "Well kept."]
     browser.send("assessments.score", data_to_submit(page.select_one("form#score")), **at)
     assert session.scalars(select(ExpertScore.comment)).one() == ""
+
+
+def test_a_saved_score_leads_to_the_next_question(browser, make, indicators):
+    content = evidence(indicators[0])
+    content["questions"] += evidence(indicators[1])["questions"]
+    assessment = make.FrozenAssessment(indicator_set=indicators[0].indicator_set)
+    make.AssessmentPack(assessment=assessment, content=content)
+    browser.sign_in(make.AssessmentExpert(assessment=assessment).person)
+    browser.fill("assessments.pack_question", {"points": "3"}, id=assessment.id, position=1)
+    assert browser.response.location.endswith("/evidence/2")

@@ -3,8 +3,10 @@
 from sqlalchemy import select
 
 from portal.models import (
+    Affiliation,
     BodyJoining,
     GovernanceAudience,
+    OutgoingMail,
     PageRevision,
     RequestState,
     SeatRequest,
@@ -204,3 +206,15 @@ def test_a_withdrawn_request_leaves_the_desk_of_the_chair(browser, make, member)
     browser.press("governance.body", "Take it back", slug="captions")
     browser.sign_in(chair)
     assert "Kari Nes would like a seat" not in browser.get("site.desk").text
+
+
+def test_who_leaves_the_company_hears_that_their_request_has_lapsed(browser, session, make):
+    organisation = make.Organisation(display_name="Nordlys")
+    request = make.SeatRequest(organisation=organisation, person=make.colleague(organisation))
+    role = session.scalars(select(Affiliation).filter_by(person_id=request.person_id)).one()
+    browser.sign_in(make.colleague(organisation, "administrator"))
+    browser.fill("members.end_affiliation", slug=organisation.slug, id=role.id)
+    about = OutgoingMail.subject.startswith("Your request for a seat")
+    letter = session.scalars(select(OutgoingMail).where(about)).one()
+    assert (request.state, letter.recipient) == ("withdrawn", request.person.email)
+    assert "your role at Nordlys ended" in " ".join(letter.text.split())

@@ -1,7 +1,10 @@
 """A resolution that a later item of the same meeting replaces was adopted all the same."""
 
+from unittest.mock import patch
+
 from sqlalchemy import select
 
+from portal.governance.meetings import documents
 from portal.models import Resolution
 from tests.factories.base import days
 
@@ -22,3 +25,7 @@ def test_it_stays_in_the_minutes(browser, session, make, past_meeting, kari):
         shown, _later = browser.get(endpoint, id=past_meeting.id).select(".banner:has(.said)")
         assert first.proposal in shown.text
         assert f"{earlier.replaced_by.number} took its place" in shown.text
+    with patch.object(documents, "write_pdf", wraps=documents.write_pdf) as write_pdf:
+        browser.get("governance.minutes_document", id=past_meeting.id)
+    [resolution] = write_pdf.call_args.args[2]["items"][0]["resolutions"]
+    assert resolution["heading"].endswith(f"replaced by {earlier.replaced_by.number}")
