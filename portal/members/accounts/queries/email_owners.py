@@ -63,11 +63,6 @@ def has_others(person_id: UUID) -> bool:
     return bool(db.session.scalar(select(other)))
 
 
-def proven_addresses(person_id: UUID) -> Sequence[str]:
-    """Return the addresses that somebody proved."""
-    return db.session.scalars(select_proven(person_id)).all()
-
-
 def unreachable_addresses(person_id: UUID) -> Sequence[str]:
     """Return the addresses of somebody from which letters come back."""
     rows = select(EmailAddress.address).where(

@@ -15,7 +15,6 @@ from portal.models import (
     Actor,
     AuthenticatorApp,
     EmailAddress,
-    FactorKind,
     FactorRemoval,
     Passkey,
     Person,
@@ -38,16 +37,6 @@ class Factors:
     def any(self) -> bool:
         """Whether there is a second factor at all; recovery codes alone are none."""
         return bool(self.passkeys or self.app)
-
-    @property
-    def kinds(self) -> Sequence[FactorKind]:
-        """Which kinds there are."""
-        have = (
-            (FactorKind.PASSKEY, self.passkeys),
-            (FactorKind.APP, self.app),
-            (FactorKind.RECOVERY, self.codes),
-        )
-        return [kind for kind, there in have if there]
 
     @property
     def is_alone(self) -> bool:
