@@ -19,6 +19,9 @@ WRONG_CODE = Sentence(N_("This code is not right. Look at the newest one and try
 WRONG_ON_PAPER = Sentence(
     N_("This code is not right, or it was used. Take another of your newest sheet.")
 )
+NONE_TO_TRY = Sentence(
+    N_("No new codes wait to be tried. See what you have under “Sign-in and security”.")
+)
 CLOCK_ONE = N_(
     "This code is right for another time: the clock of your phone is about a minute off. Have"
     " it set by the network, and try again."
@@ -86,7 +89,10 @@ def time_step_of_code(tidied: str, salt: str) -> int:
 
 def check_recovery_code(tidied: str, person_id: UUID, *, active: bool = True) -> FactorProof:
     """Check a recovery code against each unused one: the hashes are salted."""
-    for row in factors_queries.codes_left(person_id, active=active):
+    rows = factors_queries.codes_left(person_id, active=active)
+    if not rows and not active:
+        raise InvalidProof(NONE_TO_TRY)
+    for row in rows:
         if passwords.verify_password(row.code_hash, tidied):
             return FactorProof(kind=FactorKind.RECOVERY, person_id=person_id, id=row.id)
     raise InvalidProof(WRONG_ON_PAPER)

@@ -65,6 +65,8 @@ class AppForm(Form):
         render_kw=TYPED | {"inputmode": "numeric"},
     )
     app: AuthenticatorApp | None = None
+    #: Of that app. Its row may be gone when the form is saved: another tab can begin anew.
+    salt = ""
     step = 0
 
     @classmethod
@@ -72,12 +74,13 @@ class AppForm(Form):
         """Find the app that is being set up."""
         form = cls()
         form.app = factors.app_to_confirm(current_actor().id)
+        form.salt = form.app.salt if form.app else ""
         return form
 
     @property
     def secret(self) -> str:
         """What the app is to be given."""
-        return factor_checks.app_secret(self.app.salt) if self.app else ""
+        return factor_checks.app_secret(self.salt) if self.app else ""
 
     def read(self) -> None:
         """Check the code."""
@@ -89,7 +92,7 @@ class AppForm(Form):
             tidied = one_time_codes.normalise_code(self.code.data)
             if not one_time_codes.OF_APP.fullmatch(tidied):
                 raise InvalidProof(factor_checks.WRONG_CODE)
-            self.step = factor_checks.time_step_of_code(tidied, self.app.salt)
+            self.step = factor_checks.time_step_of_code(tidied, self.salt)
         except InvalidProof as wrong:
             self.accepted = False
             self.code.errors = [translate_sentence(wrong.reason)]

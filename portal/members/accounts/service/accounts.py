@@ -51,6 +51,7 @@ NEWER = Sentence(
        " more, and accept them as they are now.")
 )  # fmt: skip
 WRONG_PASSWORD = Sentence(N_("This is not your password. Try again."))
+PASSWORD_CHANGED = Sentence(N_("Your password was changed a moment ago. Only the new one works."))
 
 
 class ConfirmedAlready(Exception):
@@ -359,7 +360,7 @@ def change_password(old_hash: str | None, new_hash: str, *, actor: Actor, now: d
     """
     person = db.session.get_one(Person, actor.id)
     if person.password_hash != old_hash:
-        raise Mistake("current", WRONG_PASSWORD)
+        raise Mistake("current", PASSWORD_CHANGED)
     person.password_hash = new_hash
     revoke_mailed_links(person.id, now=now)
     end_sessions(person.id, now=now, reason="password", but=actor.session_id)

@@ -37,6 +37,9 @@ def begin_app(*, actor: Actor, now: datetime) -> None:
 def confirm_app(step: int, salt: str, *, actor: Actor, now: datetime) -> None:
     """Activate an app that showed the right code; it replaces an earlier one."""
     person = lock_person(db.session.get_one(Person, actor.id))
+    in_use = factors_queries.app_in_use(person.id)
+    if in_use is not None and in_use.salt == salt:
+        return  # pressed twice
     row = factors_queries.app_to_confirm(person.id)
     if row is None or row.salt != salt:
         raise Refused(NOT_BEGUN)

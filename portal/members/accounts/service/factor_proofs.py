@@ -14,7 +14,7 @@ from portal.members.accounts.audit_actions import SecondFactorAction
 from portal.members.accounts.mails import factors as factors_mails
 from portal.members.accounts.queries import factors as factors_queries
 from portal.members.accounts.service import sessions
-from portal.members.accounts.service.accounts import owner_as_actor
+from portal.members.accounts.service.accounts import PASSWORD_CHANGED, owner_as_actor
 from portal.members.accounts.service.sessions import NewSession, Visitor
 from portal.members.accounts.workflow import REMOVAL
 from portal.models import (
@@ -70,7 +70,7 @@ def consume_password(proof: FactorProof, *, now: datetime) -> None:
     """Make sure that the password is still the one that fitted."""
     person = db.session.get_one(Person, proof.person_id)
     if person.password_hash != proof.password_hash:
-        raise Mistake("password", sessions.WRONG)
+        raise Mistake("password", PASSWORD_CHANGED)
 
 
 def consume_app_code(proof: FactorProof, *, now: datetime) -> None:

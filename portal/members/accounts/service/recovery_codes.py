@@ -41,8 +41,10 @@ def try_code(id: UUID, *, actor: Actor, now: datetime) -> None:
     """Take a sheet into use by one of its codes, which is used up by that; the old one is over."""
     person = lock_person(db.session.get_one(Person, actor.id))
     row = db.session.get(RecoveryCode, id)
-    if row is None or row.person_id != person.id or row.active_at is not None:
+    if row is None or row.person_id != person.id:
         raise Mistake("code", GONE)
+    if row.active_at is not None:
+        return  # pressed twice: its sheet is in use
     mine = RecoveryCode.person_id == person.id
     db.session.execute(delete(RecoveryCode).where(mine, RecoveryCode.active_at.is_not(None)))
     db.session.execute(update(RecoveryCode).where(mine).values(active_at=now))

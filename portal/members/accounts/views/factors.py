@@ -97,9 +97,7 @@ def set_up_app(form: AppForm) -> ResponseReturnValue:
     if not form.accepted:
         secret = one_time_codes.in_groups(form.secret, " ")
         return form.page("members/factors/app.html", picture=qr_code(form), secret=secret)
-    authenticator_apps.confirm_app(
-        form.step, form.app.salt, actor=current_actor(), now=request_time()
-    )
+    authenticator_apps.confirm_app(form.step, form.salt, actor=current_actor(), now=request_time())
     flash(_("The app is set up. Make recovery codes next, for the day it is lost."), "good")
     return redirect(url_for(".security"))
 
