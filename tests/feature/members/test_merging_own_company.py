@@ -134,7 +134,7 @@ def test_they_are_not_given_its_application(browser, make, staff, company):
     application = make.MembershipApplication(organisation=company, sent=True)
     browser.sign_in(make.staff("membership"))
     typed = {"handler": str(staff.id)}
-    browser.send("members.assign_joining", typed, id=application.id)
+    browser.send("members.assign_joining", typed, expect=422, id=application.id)
     assert application.handler_id is None
 
 

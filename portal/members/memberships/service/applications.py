@@ -8,6 +8,7 @@ from sqlalchemy import select
 
 from portal.core.errors import Mistake, NotAllowed, Refused, require_found
 from portal.core.wording import N_, Sentence
+from portal.core.workflow import wrong_state
 from portal.extensions import db
 from portal.members.audit_actions import MemberAction
 from portal.members.memberships import policy
@@ -174,7 +175,7 @@ def edit_draft(
     if not policy.speaks_for_applicant(actor, row):
         raise NotAllowed
     if row.state is not JoiningState.DRAFT:
-        raise Refused(NOT_A_DRAFT)
+        raise Refused(NOT_A_DRAFT if row.submitted_at else wrong_state(row))
     require_version(row, version, theirs=stored_draft(row))
     if draft.tier.id != row.tier_id and not draft.tier.open_to_apply:
         raise Mistake("tier", applications_rules.NOT_OFFERED)

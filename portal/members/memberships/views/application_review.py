@@ -103,6 +103,11 @@ def cells(row: ResultRow) -> list[object]:
 )
 def handle_joining(row: MembershipApplication, form: AssignForm) -> ResponseReturnValue:
     """Show an application with everything, and what can be done with it."""
+    return show_application(row, form)
+
+
+def show_application(row: MembershipApplication, form: AssignForm) -> ResponseReturnValue:
+    """Draw the page, perhaps with why a colleague cannot be given the application."""
     actor, now = current_actor(), request_time()
     return form.page(
         "members/applications/handle.html",
@@ -127,7 +132,7 @@ def redirect_to_application(row: MembershipApplication) -> ResponseReturnValue:
 def assign_joining(row: MembershipApplication, form: AssignForm) -> ResponseReturnValue:
     """Give an application to a colleague, or to oneself."""
     if not form.accepted:
-        return redirect_to_application(row)
+        return show_application(row, form)
     actor, now = current_actor(), request_time()
     handler = people.person(form.chosen_handler_id(), actor=actor)
     application_review.assign_application(row, handler, actor=actor, now=now)

@@ -109,7 +109,7 @@ def period_of(row: MembershipApplication) -> tuple[date, date]:
 @allows(policy.speaks_for_applicant, on=applications_queries.application, form=DraftForm)
 def edit_joining(row: MembershipApplication, form: DraftForm) -> ResponseReturnValue:
     """Write a draft; it is looked over before it is sent."""
-    if row.state is not JoiningState.DRAFT:
+    if row.state is not JoiningState.DRAFT and not form.is_submitted():
         return redirect(url_for(".joining", id=row.id))
     if not form.accepted:
         return form.page("members/applications/edit.html", row=row)

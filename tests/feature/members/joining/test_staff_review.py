@@ -256,7 +256,8 @@ def test_a_colleague_is_given_an_application_and_told(
     browser.fill("members.handle_joining", {"handler": str(other.id)}, id=submission.id)
     assert only(session).handler_id == other.id
     assert [m.subject for m in letters(other.email)] == ["The application of Nordlys is yours"]
-    browser.send("members.assign_joining", {"handler": str(make.Person().id)}, id=submission.id)
+    stranger = {"handler": str(make.Person().id)}
+    browser.send("members.assign_joining", stranger, expect=422, id=submission.id)
     assert only(session).handler_id == other.id
 
 
