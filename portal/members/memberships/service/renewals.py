@@ -11,6 +11,7 @@ from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
+from portal.core.workflow import wrong_state
 from portal.extensions import db
 from portal.members.accounts import policy as accounts_policy
 from portal.members.memberships import policy as memberships_policy
@@ -140,15 +141,24 @@ def add_tallies(tallies: Tally, more: Tally) -> dict[str, int]:
     return {**tallies, **{key: tallies.get(key, 0) + count for key, count in more.items()}}
 
 
+def require_waiting(run: RenewalRun) -> None:
+    """Refuse a run that does not wait to be started, and say how far it has come."""
+    if run.state not in (RenewalState.READY, RenewalState.STOPPED):
+        raise Refused(wrong_state(run))
+
+
 def leave_out(line: RenewalLine, *, out: bool, actor: Actor, now: datetime) -> None:
     """Leave a member out of a run by hand, or take them in again."""
     if not memberships_policy.runs_renewals(actor, line.run):
         raise NotAllowed
     run = lock_run(line.run_id)
-    if run.state not in (RenewalState.READY, RenewalState.STOPPED) or line.outcome:
+    if run.state is RenewalState.RUNNING:
         raise Refused(TOO_LATE)
+    require_waiting(run)
     before, after = (RenewalVerdict.RENEW, RenewalVerdict.BY_HAND)[:: 1 if out else -1]
-    if line.verdict is not before:
+    if line.verdict is after:
+        return  # pressed twice, or a colleague was first
+    if line.verdict is not before or line.outcome:
         raise Refused(MEANWHILE)
     line.verdict = after
     run.tallies = add_tallies(run.tallies, {before.value: -1, after.value: 1})
@@ -159,6 +169,7 @@ def leave_out(line: RenewalLine, *, out: bool, actor: Actor, now: datetime) -> N
 
 def start_run(run: RenewalRun, version: int | None, *, actor: Actor, now: datetime) -> None:
     """Have the members of a run renewed as its preview says; one that was stopped goes on."""
+    require_waiting(run)
     if run.version != version:
         raise Refused(MEANWHILE)
     step = RENEWAL.make("start", run, actor=actor, now=now)

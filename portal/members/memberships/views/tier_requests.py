@@ -72,7 +72,7 @@ def show_request(row: TierRequest, form: AgreeForm) -> ResponseReturnValue:
 def decline_tier_request(row: TierRequest, form: RefuseForm) -> ResponseReturnValue:
     """Do not agree to what a member asks for, with a reason."""
     if not form.accepted:
-        if row.state is not TierRequestState.ASKED:
+        if row.state is not TierRequestState.ASKED and not form.is_submitted():
             return redirect(url_for(".tier_request", id=row.id))
         organisation = row.membership.organisation
         return form.page("members/memberships/decline.html", row=row, organisation=organisation)

@@ -28,7 +28,7 @@ TOO_LATE = Sentence(
     N_("This membership lapsed too long ago to be taken up again. Start a new one, with a new"
        " number.")
 )  # fmt: skip
-AFTER_END = Sentence(N_("Notice was given: the membership ends before this period does."))
+AFTER_END = Sentence(N_("The membership ends before this period does. Choose an earlier day."))
 
 #: A period that goes to the end of a calendar year is no shorter.
 SHORTEST = timedelta(days=92)
