@@ -72,9 +72,9 @@ def manages_people(actor: Actor, organisation: Organisation) -> bool:
     return actor.administers(organisation.id) or membership_staff(actor)
 
 
-def confirms_organisation(actor: Actor, organisation: Organisation) -> bool:
-    """Membership staff, for an organisation that nobody confirmed yet."""
-    return membership_staff(actor) and organisation.confirmed_at is None
+def confirms_organisation(actor: Actor, _organisation: Organisation) -> bool:
+    """Staff who look after membership."""
+    return membership_staff(actor)
 
 
 def manages_membership(actor: Actor, organisation: Organisation) -> bool:

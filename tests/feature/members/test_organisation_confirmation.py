@@ -22,7 +22,7 @@ def test_staff_confirm_an_organisation_once(browser, make, letters):
     browser.press("members.organisation", "Confirm it", slug=organisation.slug)
     assert organisation.confirmed_by_id == staff.id
     assert "is confirmed" in letters(boss.email)[0].subject
-    browser.send("members.confirm", slug=organisation.slug, expect=403)
+    browser.send("members.confirm", slug=organisation.slug, expect=409)
     page = browser.get("members.staff_organisations", show="unconfirmed")
     assert organisation.display_name not in page.text
 

@@ -63,7 +63,7 @@ TABLE = [
     (organisations_policy.sees_people, ORGANISATION, "y y y n n  y y y y"),
     (organisations_policy.manages_people, ORGANISATION, "y n n n n  y n n y"),
     (organisations_policy.confirms_organisation, ORGANISATION, "n n n n n  y n n y"),
-    (organisations_policy.confirms_organisation, CONFIRMED, "n n n n n  n n n n"),
+    (organisations_policy.confirms_organisation, CONFIRMED, "n n n n n  y n n y"),
     (organisations_policy.manages_membership, ORGANISATION, "n n n n n  y n n y"),
     (memberships_policy.changes_membership, OF_IT, "n n n n n  y n n y"),
     (memberships_policy.manages_tier, Thing(), "n n n n n  y n n y"),

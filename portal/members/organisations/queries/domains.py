@@ -48,12 +48,11 @@ def domain(slug: str, id: UUID, *, actor: Actor) -> OrganisationDomain:
     return require_found(db.session.scalar(rows))
 
 
-def is_verified(domain: str) -> bool:
-    """Tell whether a domain is confirmed for any organisation."""
-    verified = exists().where(
-        OrganisationDomain.domain == domain, OrganisationDomain.verified_at.is_not(None)
-    )
-    return bool(db.session.scalar(select(verified)))
+def name_of_holder(domain: str) -> str | None:
+    """Name the organisation for which a domain is confirmed, if there is one."""
+    names = select(Organisation.display_name).join(OrganisationDomain.organisation)
+    verified = OrganisationDomain.domain == domain, OrganisationDomain.verified_at.is_not(None)
+    return db.session.scalar(names.where(*verified))
 
 
 def is_reached_at(person_id: UUID, domain: str) -> bool:

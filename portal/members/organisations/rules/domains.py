@@ -35,6 +35,7 @@ FREE = Sentence(
     N_("Anybody can have an address at %(domain)s, so it does not tell who works for you.")
 )
 OTHERS = Sentence(N_("This domain is confirmed for another organisation. Write to us about it."))
+CONFIRMED_FOR = N_("This domain is confirmed for %(name)s. Remove it there first, or here.")
 LISTED = Sentence(N_("This domain is in the list already."))
 ENOUGH = Sentence(N_("You have named as many domains as we keep. Remove one first."))
 

@@ -3,6 +3,7 @@
 from datetime import datetime
 
 from portal.core.errors import Mistake, NotAllowed, Refused
+from portal.core.wording import Sentence
 from portal.extensions import db
 from portal.members.organisations import policy
 from portal.members.organisations.audit_actions import DomainAction
@@ -31,7 +32,7 @@ def add_domain(
         raise Mistake("domain", domains_rules.LISTED)
     if len(existing) >= domains_rules.MOST:
         raise Mistake("domain", domains_rules.ENOUGH)
-    if domains_queries.is_verified(domain):
+    if domains_queries.name_of_holder(domain):
         raise Mistake("domain", domains_rules.OTHERS)
     row = OrganisationDomain(
         organisation=organisation, domain=domain, added_by_id=actor.id, created_at=now
@@ -72,8 +73,8 @@ def verify_domain(row: OrganisationDomain, *, actor: Actor, now: datetime) -> No
         raise NotAllowed
     if row.verified_at is not None:
         return
-    if domains_queries.is_verified(row.domain):
-        raise Refused(domains_rules.OTHERS)
+    if holder := domains_queries.name_of_holder(row.domain):
+        raise Refused(Sentence(domains_rules.CONFIRMED_FOR, {"name": holder}))
     confirm_domain(row, DomainProof.STAFF, actor=actor, now=now)
     audit.record(
         DomainAction.VERIFIED,
