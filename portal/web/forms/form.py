@@ -12,7 +12,14 @@ from flask_wtf.file import FileField
 from markupsafe import Markup, escape
 from uuid_utils.compat import uuid7
 from werkzeug.datastructures import CombinedMultiDict, MultiDict
-from wtforms import Field, HiddenField, PasswordField, SelectField, SelectMultipleField
+from wtforms import (
+    Field,
+    HiddenField,
+    PasswordField,
+    SelectField,
+    SelectMultipleField,
+    TextAreaField,
+)
 from wtforms.fields.choices import Choice
 from wtforms.fields.core import UnboundField
 from wtforms.i18n import messages_path
@@ -95,6 +102,7 @@ class Form(FlaskForm):  # type: ignore[misc]  # Flask-WTF has no type hints
                     choice.render_kw = {"lang": label.language, **choice.render_kw}
             if type(field.widget) is Select:
                 field.widget = ShortSelect(multiple=field.widget.multiple)
+            field.flags.drawn = True
             return super().render_field(field, render_kw)
 
         def wrap_formdata(self, form: "Form", formdata: Any) -> Any:
@@ -176,6 +184,11 @@ class Form(FlaskForm):  # type: ignore[misc]  # Flask-WTF has no type hints
         """Render the form; with mistakes it comes back as 422, after a clash as 409."""
         status = 409 if self.theirs else 422 if self.errors else 200
         return render_template(template, form=self, **context), status
+
+    def texts_not_drawn(self) -> list[str]:
+        """Return the longer texts that were sent, if the page so far has left their fields out."""
+        left_out = (f for f in self if isinstance(f, TextAreaField) and not f.flags.drawn)
+        return [text for field in left_out for text in field.raw_data or () if text]
 
 
 def read_text(text: str) -> str:
