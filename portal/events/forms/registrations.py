@@ -35,7 +35,7 @@ from portal.events.queries import registrations as queries
 from portal.events.queries.eligibility import withheld_tickets
 from portal.events.queries.registrations import Colleague
 from portal.events.queries.tickets import free_tickets, tickets_of
-from portal.events.service.registrations import REGISTERED, Attendee, Booking
+from portal.events.service.registrations import ONESELF_ONLY, REGISTERED, Attendee, Booking
 from portal.models import Actor, Event, Standing, TicketType
 from portal.platform import language, throttle, tokens
 from portal.platform.auth.who import current_actor, request_time
@@ -375,6 +375,15 @@ class OneselfForm(RegisterForm):
     def row_fields(cls, *, people: bool) -> dict[str, Field]:
         """Ask for the ticket."""
         return {"ticket_id": SelectField(_("Ticket"))}
+
+    def read(self) -> None:
+        """Refuse the rows of a former representative, who would be registered in their place."""
+        actor, whom = current_actor(), ("-who", "-name", "-email")
+        named = {text for name, text in request.form.items() if name.endswith(whom)}
+        if self.organisation_id and named - {"", str(actor.id), actor.name, actor.email}:
+            self.form_errors.append(language.translate_sentence(ONESELF_ONLY))
+        else:
+            super().read()
 
     def refuse(self, refusal: Mistake | Clash) -> None:
         """Word the error in the second person."""

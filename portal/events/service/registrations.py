@@ -57,6 +57,10 @@ ONE_AT_MOST = N_("One organisation can register at most one person for this even
 NO_ORGANISATION = Sentence(N_("Choose the organisation that these people come from."))
 NOT_MEANT = Sentence(N_("This event is for members of other kinds than this organisation."))
 NOT_FOR_ALL = Sentence(N_("People register for an organisation here. Choose yours."))
+ONESELF_ONLY = Sentence(
+    N_("You can register yourself. Ask a representative of your organisation to register"
+       " colleagues.")
+)  # fmt: skip
 NOT_FREE = Sentence(
     N_("This ticket has a price, which we invoice to organisations. Choose one that is free.")
 )
@@ -288,9 +292,7 @@ def require_own_address(booking: Booking, *, actor: Actor) -> None:
     if actor is PORTAL or policy.registers_colleagues(actor, booking.organisation_id):
         return
     if any(attendee.address != actor.email for attendee in booking.people):
-        text = N_("You can register yourself. Ask a representative of your organisation to"
-                  " register colleagues.")  # fmt: skip
-        raise NotAllowed(Sentence(text))
+        raise NotAllowed(ONESELF_ONLY)
 
 
 def check_people(

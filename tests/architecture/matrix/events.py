@@ -23,7 +23,7 @@ GET  events.register                  - .. ... . ..>.> .  # or reads why not
 GET  events.register (cancelled)      - .. ... . ..>.> .
 GET  events.register (draft)          - oo ooo o oo>o> o
 POST events.register                  - ?? ?>> ? ????? >
-POST events.register (cancelled)      - ?? !!! ? ??>?> !
+POST events.register (cancelled)      - ?? ?!! ? ??>?> !
 GET  events.register_guest            . >. >>> > >>>>> >
 POST events.register_guest            . .. ... . ..... .
 GET  events.registration_by_link      . .. ... . ..... .  # whoever has the letter

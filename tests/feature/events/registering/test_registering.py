@@ -212,8 +212,8 @@ def test_a_member_cannot_send_colleagues_past_the_form(browser, make, session, c
     token = page.select_one("[name=client_token]")["value"]
     answers = row_fields(0, "Anna", "anna@nordlys.no", ticket_id=str(ticket.id))
     browser.send("events.register", answers | {"client_token": token, "rows": "1",
-                 "acting_for": str(company.id)}, slug="ibc")  # fmt: skip
-    assert session.scalars(select(Delegate.email)).all() != ["anna@nordlys.no"]
+                 "acting_for": str(company.id)}, slug="ibc", expect=422)  # fmt: skip
+    assert session.scalars(select(Delegate.email)).all() == []
 
 
 def test_nobody_registers_for_an_organisation_that_is_not_theirs(
