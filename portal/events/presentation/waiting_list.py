@@ -53,7 +53,7 @@ def describe_state(delegate: Delegate, *, ahead: int, now: datetime) -> str:
     if delegate.state is not DelegateState.WAITLISTED:
         return language.translate(MEANINGS[delegate.state.value])
     position = _("Number %(number)s on the waiting list.", number=ahead + 1)
-    if ahead >= MOST_COUNTED:
+    if ahead > MOST_COUNTED:
         position = _("More than %(number)s people have waited longer.", number=MOST_COUNTED)
     if full := full_quotas(delegate):
         names = (language.localized_text(quota, "name") for quota in full)

@@ -10,18 +10,20 @@ from datetime import datetime, timedelta
 from sqlalchemy import delete
 
 from portal.core.errors import Refused
+from portal.core.wording import N_, Sentence
 from portal.events import rules
 from portal.events.audit_actions import DelegateAction
 from portal.events.mails import guests as letters
 from portal.events.queries.delegates import find_registered, is_given_up
 from portal.events.service import registrations
-from portal.events.service.registrations import NOT_FOR_ALL, Attendee, Booking
+from portal.events.service.registrations import Attendee, Booking
 from portal.extensions import db
 from portal.models import PORTAL, Event, UnconfirmedRegistration
 from portal.platform import audit, mail
 
 #: So long the link in the letter confirms a registration.
 LINK_LASTS = timedelta(days=7)
+SIGN_IN = Sentence(N_("People register for an organisation here. Sign in to do it."))
 
 
 def send_link(event: Event, guest: Attendee, *, language: str, now: datetime) -> None:
@@ -29,7 +31,7 @@ def send_link(event: Event, guest: Attendee, *, language: str, now: datetime) ->
     if reason := rules.not_open(event, now=now):
         raise Refused(reason)
     if not event.open_to_all:
-        raise Refused(NOT_FOR_ALL)
+        raise Refused(SIGN_IN)
     registrations.check_name(guest.name, field="name")
     registrations.check_ticket(event, guest.ticket_id, "ticket_id", any_ticket=False)
     if registered := find_registered(event.id, guest.address):

@@ -3,6 +3,7 @@
 from flask import redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 
+from portal.core.wording import N_, Sentence
 from portal.events import rules
 from portal.events.forms.guests import GuestForm
 from portal.events.mails.letters import link_token, offer_token
@@ -26,6 +27,8 @@ from portal.web.access import find_actor_if_known, request_time, sees
 from portal.web.forms.form import Form
 from portal.web.headers import for_one_reader
 
+NO_TICKET = Sentence(N_("No ticket is on offer at the moment."))
+
 
 @bp.route("/<slug>/register-yourself", methods=["GET", "POST"])
 @sees(on=events.event, form=GuestForm, public=True)
@@ -43,6 +46,8 @@ def register_guest(event: Event, form: GuestForm) -> ResponseReturnValue:
     if actor and actor.verified:
         return redirect(url_for(".register", slug=event.slug))
     closed = rules.not_open(event, now=now)
+    if not (closed or any(ticket.on_sale for ticket in tickets_of(event.id))):
+        closed = NO_TICKET
     return form.page(
         "events/registrations/register_guest.html",
         event=event,
