@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any, Self
 
+from flask import request
 from flask_babel import gettext, lazy_gettext as _
 from wtforms import BooleanField, Field, RadioField, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
@@ -355,6 +356,9 @@ class EditEventForm(VersionedForm, EventForm):
                 "Hall and stand, or the street. Nobody is told. If people must know, move the"
                 " event."
             )
+        # A page that is sent keeps its questions, also if the event was published or unpublished.
+        is_draft = event.state is EventState.DRAFT
+        if not ("starts_at" in request.form if form.is_submitted() else is_draft):
             for name in ("zone", "starts_at", "ends_at", "place", "country"):
                 del form[name]
         return form

@@ -44,7 +44,7 @@ NO_VAT = Sentence(N_("Choose how value added tax is added to the price."))
 NO_PRICE = Sentence(N_("Only a ticket with a price asks for a purchase reference."))
 TOO_FEW = Sentence(N_("More places are held than that. Choose a higher number."))
 NO_BASIS = Sentence(N_("Choose the legal basis on which this is aid."))
-HAS_AID = Sentence(N_("Companies got aid with this ticket. Make another one without."))
+HAS_AID = Sentence(N_("People have this ticket, or had it. Make another one without aid."))
 HELD_WITHOUT_AID = Sentence(
     N_(
         "Companies have this ticket already, and the aid would not be granted to them. Add a "
