@@ -35,6 +35,7 @@ from portal.platform.versions import require_version
 FOUND_ANEW = "news.tag_renamed"
 THERE = Sentence(N_("Another tag is called so. Choose another name, or make the two into one."))
 ITSELF = Sentence(N_("Choose another tag than this one."))
+GONE = Sentence(N_("That tag has just become a part of another. Choose again."))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -76,7 +77,9 @@ def merge_tags(tag: Tag, into_id: UUID, *, actor: Actor, now: datetime) -> Tag:
     both = select(Tag).where(Tag.id.in_([tag.id, into_id])).order_by(Tag.id).with_for_update()
     rows = {row.id: row for row in db.session.scalars(both)}
     into = rows.get(into_id)
-    if into is None or into_id == tag.id:
+    if into is None:
+        raise Mistake("into", GONE)
+    if into_id == tag.id:
         raise Mistake("into", ITSELF)
     for link in (article_tag, organisation_tag, mentor_tag, reviewer_tag):
         move_links(link, tag.id, into.id)
