@@ -118,6 +118,10 @@ BROKEN_LETTER = N_(
     "Row %(row)s has a letter that cannot be read. Correct it there, or save the list as CSV"
     " UTF-8 again."
 )
+OPEN_QUOTE = N_(
+    "Row %(row)s has a quotation mark that is never closed. Remove it there, and choose the file"
+    " again."
+)
 BROKEN = Sentence(
     N_("We cannot read this file as a list. Save it as an Excel workbook (.xlsx) or as CSV and try"
        " again.")
@@ -272,10 +276,17 @@ def read_text(content: bytes, count_known: CountKnown) -> Iterator[Sequence[str]
     sign = ""
     if text[:4].lower() == "sep=" and len(text) > 4:  # Excel's own note of the sign it used
         sign, text = text[4], "\n" + text.partition("\n")[2]
+    # The last row is now an empty one, unless an open quotation mark has swallowed it.
+    rows = split_cells(text + "\n\n", sign or find_delimiter(text, count_known))
+    count, row = 0, None
     try:
-        yield from split_cells(text, sign or find_delimiter(text, count_known))
+        for row in rows:
+            count += 1
+            yield row
     except csv.Error as error:
         raise Refused(BROKEN) from error
+    if row:
+        raise Refused(Sentence(OPEN_QUOTE, {"row": count}))
 
 
 def split_cells(text: str, sign: str) -> Iterator[Sequence[str]]:
