@@ -115,11 +115,6 @@ def refuse(limit: str, *names: str) -> None:
     raise TooOften(wait, seconds=seconds)
 
 
-def is_full(limit: str, *names: str) -> bool:
-    """Tell whether another try would be one too many, without counting one."""
-    return not LIMITER.test(parse_limit(limit), *names)
-
-
 def forget(limit: str, *names: str) -> None:
     """Begin again with nothing counted."""
     LIMITER.clear(parse_limit(limit), *names)
