@@ -179,6 +179,25 @@ def test_a_letter_that_is_refused_alone_stops_no_other(postbox, post, work, sess
     assert "ola" in postbox.subjects
 
 
+def test_letters_that_are_refused_for_different_reasons_stop_no_other(postbox, post, work):
+    for name, code in (("kari", "550 5.7.1"), ("per", "554 5.6.0"), ("liv", "552 5.3.4")):
+        postbox.says["RCPT"] = f"{code} Not this one"
+        post(name)
+        work(NOON, NOON)
+    del postbox.says["RCPT"]
+    post("ola")
+    work(NOON, NOON)
+    assert "ola" in postbox.subjects
+
+
+def test_an_address_with_letters_that_a_server_cannot_take_is_no_outage(
+    postbox, post, work, session
+):
+    post("åse")
+    work(NOON, NOON)
+    assert (postbox.subjects, is_outage(session)) == ([], False)
+
+
 def test_the_portal_goes_on_by_itself_after_a_day_without_a_mail_server(
     postbox, post, work, session, app, make, browser
 ):

@@ -56,20 +56,20 @@ def certificate(tmp_path_factory):
 
 @pytest.fixture
 def serve(certificate):
-    """Start a mail server: `serve(tls=True)` encrypts when asked to."""
+    """Start a mail server: `serve(tls=True)` encrypts when asked to, or else `at_once`."""
     running = []
 
-    def start(*, tls, insists=False):
+    def start(*, tls, insists=False, at_once=False):
         box, more = Postbox(), {"auth_require_tls": insists}
         if tls:
             context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
             context.load_cert_chain(certificate)
-            more["tls_context"] = context
+            more["ssl_context" if at_once else "tls_context"] = context
         port = free_port()
         server = Controller(box, hostname="127.0.0.1", port=port, authenticator=box, **more)
         server.start()
         running.append(server)
-        return box, f"smtp://portal:p%40ss@127.0.0.1:{port}"
+        return box, f"{'smtps' if at_once else 'smtp'}://portal:p%40ss@127.0.0.1:{port}"
 
     yield start
     for server in running:
@@ -143,3 +143,14 @@ def test_a_password_that_cannot_be_sent_is_said_to_be_the_fault(serve, letter, p
     with pytest.raises(smtp.Undelivered, match="outside ASCII") as refused:
         smtp.send(letter, address.replace("p%40ss", password))
     assert refused.value.fault is MailFault.SIGN_IN
+
+
+def test_a_server_that_encrypts_at_once_is_told_the_password_if_it_can_be_trusted(
+    serve, letter, certificate, monkeypatch
+):
+    box, address = serve(tls=True, at_once=True)
+    with pytest.raises(smtp.Undelivered, match="certificate verify failed"):
+        smtp.send(letter, address)
+    monkeypatch.setenv("SSL_CERT_FILE", str(certificate))
+    smtp.send(letter, address)
+    assert (box.told, len(box.taken)) == ([(b"portal", b"p@ss")], 1)

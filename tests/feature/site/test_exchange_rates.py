@@ -125,3 +125,15 @@ def test_the_rates_go_back_as_far_as_aid_counts(app, make, open_registers, work,
     work()
     with app.app_context():
         assert exchange_rates.rate_on("EUR", days[0]).quoted_on == days[0]
+
+
+def test_who_knows_the_rate_of_yesterday_asks_for_the_latest_alone(session, open_registers, work):
+    today, asked_at = clock.now().date(), clock.now() - timedelta(days=1)
+    for age in (1, 1500):
+        known = {"currency": "EUR", "millionths": 11_000_000, "asked_at": asked_at}
+        session.add(ExchangeRate(quoted_on=today - timedelta(days=age), **known))
+    open_registers.bodies["/EXR/B.EUR.NOK.SP"] = quoted("EUR", "11.6480", on=today)
+    work()
+    assert dict(open_registers.requests)["/EXR/B.EUR.NOK.SP"]["lastNObservations"] == "1"
+    stored = session.scalars(select(ExchangeRate).filter_by(quoted_on=today)).one()
+    assert stored.rate == Decimal("11.648")

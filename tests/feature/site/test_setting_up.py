@@ -25,6 +25,7 @@ from portal.models import (
 )
 from portal.platform import passwords
 from tests.support.browser import Browser
+from tests.support.refusals import error_at, keep_open, overtaken, typed_in
 
 PASSWORD = "four unlikely otters sing"
 ANSWERS = {
@@ -290,3 +291,15 @@ def test_details_saved_unchanged_get_no_history(browser, make, session):
     browser.sign_in(make.staff("administrator"))
     browser.fill("site.edit_cluster", {})
     assert not session.scalar(select(AuditEvent).where(AuditEvent.action == "cluster.changed"))
+
+
+def test_a_code_that_is_replaced_just_then_opens_nothing(visitor, code, empty):
+    def replace_code():
+        with empty.app_context():
+            fresh_code(now=clock.now())
+
+    send = keep_open(visitor, "site.setup", ANSWERS | {"code": code})
+    page = overtaken(send, replace_code, expect=422)
+    assert "Copy the newest one" in error_at(page, "code")
+    assert typed_in(page)["name"] == ANSWERS["name"]
+    assert read_values(empty, select(Person.id), select(Cluster.id)) == [None, None]

@@ -84,6 +84,12 @@ def test_several_questions_take_no_longer_than_one(answers):
     assert time.monotonic() < register.until + 0.2
 
 
+def test_nothing_is_asked_once_the_time_is_up(answers):
+    with pytest.raises(RegisterUnavailable, match="took too long"):
+        replace(answers.register(), until=time.monotonic()).json("enheter/1")
+    assert answers.requests == []
+
+
 def test_an_answer_that_is_no_json_or_has_no_end_is_no_answer(answers):
     answers.bodies |= {"/a": b"<html>", "/b": b"[" + b" " * 5_000_000}
     for path in ("a", "b"):

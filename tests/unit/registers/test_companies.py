@@ -6,7 +6,7 @@ import pytest
 
 from portal.models import SizeClass
 from portal.registers import companies
-from portal.registers.client import NotRegistered, RecordWithdrawn
+from portal.registers.client import NotRegistered, RecordWithdrawn, RegisterUnavailable
 
 BLUE = {
     "organisasjonsnummer": "314852532",
@@ -108,6 +108,25 @@ def test_changes_are_read_to_their_end(answers):
     page = {"oppdaterteEnheter": [{"organisasjonsnummer": "314852532", "oppdateringsid": 7}]}
     answers.bodies["/oppdateringer/enheter"] = {"_embedded": page}
     assert [*companies.changed_numbers(answers.register(), date(2026, 12, 1))] == ["314852532"]
+
+
+def test_a_full_page_of_changes_is_followed_by_the_next(answers):
+    def page(question):
+        first = int(question.get("oppdateringsid", 0))
+        ids = range(first, min(first + int(question["size"]), 10_002))
+        changes = [{"organisasjonsnummer": str(id), "oppdateringsid": id} for id in ids]
+        return {"_embedded": {"oppdaterteEnheter": changes}}
+
+    answers.bodies["/oppdateringer/enheter"] = page
+    numbers = companies.changed_numbers(answers.register(), date(2026, 12, 1))
+    assert [*map(int, numbers)] == [*range(10_002)]
+
+
+def test_a_register_that_asks_for_patience_is_not_blamed_on_one_company(answers):
+    answers.bodies["/enheter"] = {}
+    answers.statuses["/enheter/314852532"] = 429
+    with pytest.raises(RegisterUnavailable, match="patience"):
+        companies.known_by_number(answers.register(), ["314852532"])
 
 
 @pytest.mark.parametrize(

@@ -40,6 +40,13 @@ def test_an_absent_turnover_is_not_zero():
     assert (found.turnover, found.operating_result, found.result) == (None, None, 7)
 
 
+@pytest.mark.parametrize("odd", [{"valuta": "kroner"}, {"eiendeler": {"sumEiendeler": 1e16}}])
+def test_accounts_that_cannot_be_meant_are_no_answer(answers, odd):
+    answers.bodies["/regnskap/3"] = [year("2025-12-31", **odd)]
+    with pytest.raises(RegisterUnavailable, match="not as described"):
+        accounts.latest_accounts(answers.register(), "3")
+
+
 def test_who_filed_nothing_has_no_accounts(answers):
     assert accounts.latest_accounts(answers.register(), "3") == []
 
