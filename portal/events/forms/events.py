@@ -358,7 +358,8 @@ class EditEventForm(VersionedForm, EventForm):
             )
         # A page that is sent keeps its questions, also if the event was published or unpublished.
         is_draft = event.state is EventState.DRAFT
-        if not ("starts_at" in request.form if form.is_submitted() else is_draft):
+        asks_when = "starts_at" in request.form if form.is_submitted() else is_draft
+        if not asks_when:
             for name in ("zone", "starts_at", "ends_at", "place", "country"):
                 del form[name]
         return form
