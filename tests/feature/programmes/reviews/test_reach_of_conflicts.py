@@ -91,3 +91,18 @@ def test_staff_hear_of_a_decision_that_may_quote_the_review(
     uphold(browser, make, review.application, review.reviewer.person if reviewed else colleague)
     page = browser.open("GET", browser.response.location)
     assert ("It may rest on their review" in page.text) is (prepared and reviewed)
+
+
+def test_sharing_out_warns_only_of_applications_that_it_names(browser, make, read, team, colleague):
+    read.stage.reviews_wanted, read.stage.reviews_from_trade = 5, 1
+    application = read("Alfa", 40.0)[0].application
+    application.organisation.tags = [make.Tag()]
+    browser.sign_in(colleague)
+    uphold(browser, make, application, team)
+    text = browser.get("programmes.share_out", id=read.stage.id).get_text(" ", strip=True)
+    assert "These applications lack some: Alfa (2)" in text
+    assert "knows the trade of these applicants: Alfa" in text
+    browser.sign_in(team)
+    text = browser.get("programmes.share_out", id=read.stage.id).text
+    assert "Gets now: 2" in text
+    assert not [words for words in ("Alfa", "lack some", "knows the trade") if words in text]
