@@ -139,3 +139,15 @@ def test_the_link_below_a_tab_says_that_the_file_has_all_scores(browser, team, r
     browser.open("GET", link["href"])
     assert b"Alfa" in browser.response.data
     assert link.text == "Download all scores as CSV"
+
+
+def test_an_agreed_score_needs_no_more_talk(browser, team, read):
+    application = read("Alfa", 90.0, 20.0)[0].application
+    browser.sign_in(team)
+    assert "talk about it" in browser.get("programmes.stage", id=read.stage.id).text
+    agreed = {"agreed": "70", "reason": "One of us misread the budget."}
+    browser.fill("programmes.agree_on_score", agreed, id=application.id)
+    assert "talk about it" not in browser.get("programmes.stage", id=read.stage.id).text
+    page = browser.get("programmes.application_reviews", id=application.id)
+    assert page.select_one(".lead").text == "Score 70 (agreed) · 2 reviews · 70 apart"
+    assert agreed["reason"] in page.text
