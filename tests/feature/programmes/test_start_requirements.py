@@ -227,3 +227,12 @@ def test_a_waiver_that_a_colleague_saved_meanwhile_is_shown_before_it_is_replace
     for _press in range(2):
         browser.send(settle, data_to_submit(page.select_one("main form")), **item)
     assert [*lines(browser.get("programmes.participation", id=place.id)).values()] == ["Done"]
+
+
+def test_what_was_done_meanwhile_is_not_offered_to_be_ticked(browser, make, team, cohort, place):
+    owed = make.StartRequirement(programme_id=cohort.programme_id, rule=StartRule.MILESTONE)
+    make.Milestone(participation=place)
+    browser.sign_in(team)
+    page = browser.get("programmes.settle_start", id=place.id, requirement_id=owed.id)
+    assert "Nothing is to be ticked." in page.text
+    assert not page.select("main form")
