@@ -177,3 +177,30 @@ def test_an_older_form_to_withdraw_gives_up_no_place_that_came_since(
     again = data_to_submit(page.select_one("main form"))
     browser.send("programmes.withdraw", again, id=application.id)
     assert (application.state, call.cohort.held) == ("withdrawn", 0)
+
+
+def test_an_expired_offer_does_not_say_that_another_got_the_place(
+    app, browser, session, application, founder, at
+):
+    session.commit()
+    at(ENDS + GRACE_PERIOD)
+    with app.app_context():
+        jobs.lapse_offers()
+    browser.sign_in(founder)
+    lead = browser.get("programmes.offer", id=application.id).select_one(".lead").text
+    assert "The offer was not signed in time, and has expired." in lead
+
+
+def test_an_offer_is_on_desks_and_the_cohort_until_it_is_declined(
+    browser, make, call, application, company, founder, team, at
+):
+    at(BEFORE)
+    browser.sign_in(make.colleague(company, "member"))
+    assert "A representative answers by" in browser.get("site.desk").text
+    browser.sign_in(team)
+    assert "Open offers" in browser.get("programmes.cohort", id=call.cohort_id).text
+    browser.sign_in(founder)
+    browser.fill("programmes.decline_offer", {"note": "No time this year."}, id=application.id)
+    page = browser.get("programmes.offer", id=application.id)
+    assert "Nordlys Graphics has declined the place." in page.text
+    assert "No time this year." in page.text
