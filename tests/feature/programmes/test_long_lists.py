@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 
 from portal.models import ApplicationState, BudgetLine, Expense
+from tests.support.lists import check_three_pages
 
 
 @pytest.fixture(autouse=True)
@@ -76,3 +77,13 @@ def test_links_lead_past_a_long_list_of_companies(browser, make):
     assert targets() == []
     make.Participation(cohort=cohort)
     assert targets() == ["Sessions", "Places", "Waiting list", "The pool", "What is missing"]
+
+
+def test_a_ranking_with_many_ties_goes_on_over_pages(browser, make):
+    stage = make.CallStage()
+    for number in range(60):
+        application = make.Application(call=stage.call, reviewed=True, stage=stage)
+        make.StageResult(application=application, stage=stage, score=100 / (3 + number % 3))
+    first = browser.get("programmes.stage", id=stage.id, places=5)
+    assert "places=5" in first.select_one("a[rel=next]")["href"]
+    check_three_pages(browser, first, lambda page: [a.text for a in page.select("td:first-child")])

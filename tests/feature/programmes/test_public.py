@@ -292,3 +292,10 @@ def test_companies_keep_their_cohort_and_no_page_links_to_an_archived_programme(
     for page in pages:
         assert cohort.programme.name_en in page.text
         assert not page.select(f"a[href='/programmes/{cohort.programme.slug}']")
+
+
+def test_a_call_that_opens_later_says_when(browser, at, call):
+    at(datetime(2026, 1, 25, tzinfo=UTC))
+    assert "Opens 1 February 2026" in browser.get("programmes.index").text
+    assert "Opens Sunday 1 February" in browser.get("programmes.programme", slug="accelerator").text
+    assert "as soon as the call opens" in browser.get("programmes.call", slug="spring").text
