@@ -90,3 +90,11 @@ def test_a_corrected_quorum_leaves_another_body_the_quorum_of_the_day(browser, m
     set_quorum(browser, make, "100", corrects_quorum="y")
     assert board.quorum_percent == 100
     assert (held.former_quorum_percent, proposal.former_quorum_percent) == (60, 60)
+
+
+def test_a_call_to_a_body_without_seats_promises_nobody_a_letter(office, make, board):
+    meeting = make.BodyMeeting(body=board, state=BodyMeetingState.PLANNED, called_at=None)
+    make.AgendaItem(meeting=meeting)
+    page = office.get("governance.call_meeting", id=meeting.id)
+    assert "Nobody has a seat that counts today." in page.text
+    assert "These people get an e-mail" not in page.text
