@@ -98,3 +98,11 @@ def test_a_call_to_a_body_without_seats_promises_nobody_a_letter(office, make, b
     page = office.get("governance.call_meeting", id=meeting.id)
     assert "Nobody has a seat that counts today." in page.text
     assert "These people get an e-mail" not in page.text
+
+
+def test_what_is_still_to_be_done_is_named_in_the_readers_language(browser, make, meeting, kari):
+    titles = {"title": "Nye vedtekter", "title_en": "New statutes", "title_nb": "Nye vedtekter"}
+    make.FollowUp(resolution=make.Resolution(body=meeting.body, **titles), due_on=days(3).date())
+    browser.sign_in(kari)
+    page = browser.get("governance.meeting", id=meeting.id)
+    assert page.select_one("[aria-labelledby=owed] a").text == "New statutes"
