@@ -2,7 +2,7 @@
 
 import pytest
 
-from portal.governance.votes import protocols
+from portal.governance.votes import jobs, protocols
 from portal.models import BallotAnswer, BallotKind, BallotState
 from tests.factories.base import days
 
@@ -139,3 +139,13 @@ def test_it_names_a_blocked_first_certifier_only_once_two_have_certified(
     browser.press("members.staff_person", "Block", id=people[0].id)
     browser.get("governance.protocol_document", id=ballot.id)
     assert [[line.partition(",")[0] for line in each["gaps"]] for each in printed] == [names, named]
+
+
+def test_members_without_votes_are_not_said_to_be_out_of_standing(app, office, make):
+    make.voting_member(votes=0)
+    ballot = make.ballot()
+    assert "drawn up when the vote opens" in office.get("governance.protocol", id=ballot.id).text
+    with app.app_context():
+        jobs.open_and_close()
+    page = office.get("governance.protocol", id=ballot.id)
+    assert "no member with a vote was in good standing" in page.text
