@@ -109,3 +109,11 @@ def test_a_benefit_is_not_promised_to_a_member_who_lacks_it(browser, make, item,
     browser.sign_in(make.Affiliation(organisation=member[0]).person)
     page = browser.get("initiatives.item", id=item.id)
     assert "“A room” only if your membership includes that" in page.text
+
+
+def test_an_initiative_with_closed_offers_alone_heads_no_empty_list(browser, expert, item):
+    browser.sign_in(expert.person)
+    for is_open in (True, False):
+        item.is_open = is_open
+        page = browser.get("initiatives.initiative", slug=expert.initiative.slug)
+        assert ("What you can ask for" in page.text) is is_open
