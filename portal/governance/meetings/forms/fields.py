@@ -37,11 +37,10 @@ def words_field(label: LazyString, *, required: LazyString | None = None, **more
     return Prose(label, validators=[first, TEXT], **more)
 
 
-def marked_field(label: LazyString, *, required: LazyString | None = None) -> MarkedText:
+def marked_field(label: LazyString) -> MarkedText:
     """Ask for a text with lists and links."""
-    first = DataRequired(required) if required else Optional()
     about = _("**Bold**, - lists and [links](https://…) work.")
-    return MarkedText(label, validators=[first, TEXT], description=about)
+    return MarkedText(label, validators=[Optional(), TEXT], description=about)
 
 
 def first_audience(body: Body) -> GovernanceAudience:

@@ -65,10 +65,6 @@ NOT_CLOSED = Sentence(N_("This can be done when the vote is closed, until it is 
 NOT_COUNTED = Sentence(N_("Enter the counts of the meeting first."))
 MORE_THAN_ALL = N_("The votes of all members add up to %(total)s.")
 DO_NOT_ADD_UP = N_("The votes above add up to %(sum)s, and not to %(used)s.")
-MORE_THAN_FOR_ONE = N_(
-    "The votes above add up to %(sum)s. With %(used)s cast for one seat, it can be %(most)s at"
-    " most."
-)
 MORE_THAN_CHOSEN = N_(
     "The votes above add up to %(sum)s. With %(used)s cast for %(seats)s seats, it can be"
     " %(most)s at most."
@@ -153,8 +149,7 @@ def require_possible(ballot: Ballot, counts: SecretCounts) -> None:
         raise Mistake("used", Sentence(DO_NOT_ADD_UP, values))
     if sum_of_votes > (most := counts.used * ballot.seats):
         values = {"sum": sum_of_votes, "used": counts.used, "seats": ballot.seats, "most": most}
-        text = MORE_THAN_FOR_ONE if ballot.seats == 1 else MORE_THAN_CHOSEN
-        raise Mistake("used", Sentence(text, values))
+        raise Mistake("used", Sentence(MORE_THAN_CHOSEN, values))
     if max(counts.votes.values(), default=0) > counts.used:
         raise Mistake("used", Sentence(MORE_THAN_USED, {"used": counts.used}))
     if ballot.seats > 1:
