@@ -134,3 +134,19 @@ def test_who_sits_in_person_answers_and_is_counted(app, at, browser, session, ma
     page = browser.get("governance.consultation", id=asked.id).main.text
     assert "1 of 2" in page
     assert "4 of 5 on average" in page
+
+
+def test_an_answer_in_person_is_listed_and_shown_with_what_was_left_out(browser, make):
+    seat = make.BodySeat(person__name="Kari Nes")
+    asked = make.Consultation(bodies=[seat.body])
+    question, _skipped = make.ConsultationQuestion.create_batch(2, consultation=asked)
+    voice = make.ConsultationResponse(consultation=asked, organisation=None, person=seat.person)
+    browser.sign_in(seat.person)
+    assert "You have not answered yet." in browser.get("governance.consultations").text
+    answers = {f"answer_{question.id.hex}": "Meet more often.", "named": "y"}
+    browser.fill("governance.consultation_response", answers, id=voice.id)
+    assert "You have answered." in browser.get("governance.consultations").text
+    asked.closes_on = days(-2).date()
+    page = browser.get("governance.consultation_response", id=voice.id)
+    assert [each.text for each in page.select(".said")] == ["Meet more often.", "No answer"]
+    assert "Kari Nes" in browser.get("governance.consultation_thoughts", id=asked.id).main.text

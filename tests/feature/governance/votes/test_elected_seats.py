@@ -3,7 +3,15 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import BallotState, BodyJoining, BodySeat, OutgoingMail, RequestState, SeatRole
+from portal.models import (
+    Ballot,
+    BallotState,
+    BodyJoining,
+    BodySeat,
+    OutgoingMail,
+    RequestState,
+    SeatRole,
+)
 from tests.factories.base import days
 from tests.feature.governance.bodies.conftest import GROUP, seats
 from tests.feature.governance.merges import merge_organisations, merge_people
@@ -208,3 +216,16 @@ def test_a_winner_whose_term_runs_out_in_a_full_body_is_on_the_desk(browser, mak
     browser.send("governance.end_seat", id=follows.id)
     browser.fill("governance.hand_on_seat", {}, id=seats(browser.session, person_id=liv.id)[0].id)
     assert "has no seat yet" not in browser.get("site.desk").text
+
+
+def test_the_vote_names_who_waits_for_a_seat_to_those_who_run_it(browser, session, make, elect):
+    full, absent = make.Body(size=1), make.voting_member()
+    make.BodySeat(body=full)
+    elect(full, make.Person(name="Ada"))
+    id = session.scalars(select(Ballot.id)).one()
+    waits = "Ada was elected, and there was no empty seat."
+    assert waits in browser.get("governance.ballot", id=id).text
+    browser.sign_in(make.colleague(absent))
+    page = browser.get("governance.ballot", id=id)
+    assert "It did not vote." in page.text
+    assert waits not in page.text
