@@ -4,6 +4,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from portal.members.accounts.forms import throttling
+from portal.members.accounts.service.sessions import prefix_of
 from portal.platform import throttle, tokens
 from tests.feature.members.conftest import PASSWORD, path_in
 from tests.feature.members.test_accounts import NEW
@@ -86,3 +88,16 @@ def test_and_opens_accounts_from_there(app, session, letters):
     page = Browser(app, session).fill("members.sign_up", NEW, expect=429)
     assert page.select_one("#name")["value"] == NEW["name"]
     assert "Wait" in page.main.text
+
+
+@pytest.mark.parametrize(
+    ("address", "counted_as", "prefix"),
+    [
+        ("2001:db8:1:2::5", "2001:db8:1::/48", "2001:db8:1::/48"),
+        ("::ffff:192.0.2.7", "192.0.2.7", "192.0.2.0/24"),
+    ],
+)
+def test_an_ipv4_address_in_ipv6_notation_is_counted_alone(app, address, counted_as, prefix):
+    with app.test_request_context(environ_base={"REMOTE_ADDR": address}):
+        assert throttling.network() == counted_as
+    assert prefix_of(address) == prefix

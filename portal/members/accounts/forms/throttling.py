@@ -13,7 +13,7 @@ from itsdangerous import BadSignature, URLSafeSerializer
 from sqlalchemy import select
 
 from portal.extensions import db
-from portal.members.accounts.service.sessions import prefix_of
+from portal.members.accounts.service.sessions import prefix_of, unmapped
 from portal.models import EmailAddress, Person
 from portal.platform import limits, throttle, tokens
 from portal.platform.auth.who import request_time
@@ -147,7 +147,7 @@ def account_key(person_id: UUID | None, email: str) -> str:
 
 def network() -> str:
     """Return the key that tries are counted under: an IPv4 address or an IPv6 network."""
-    address = request.remote_addr or ""
+    address = unmapped(request.remote_addr or "")
     return prefix_of(address) if ":" in address else address
 
 

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import datetime
-from ipaddress import ip_address, ip_network
+from ipaddress import IPv6Address, ip_address, ip_network
 from uuid import UUID
 
 from sqlalchemy import insert, select
@@ -173,8 +173,17 @@ def record_sign_in(
         mail.queue(sessions.reconfirm_address(person, secret))
 
 
+def unmapped(address: str) -> str:
+    """Return an IPv4 address as such, which a server that listens on IPv6 too calls “::ffff:…”."""
+    try:
+        return str(IPv6Address(address).ipv4_mapped or address)
+    except ValueError:
+        return address
+
+
 def prefix_of(address: str) -> str:
     """Return the network prefix of an IP address."""
+    address = unmapped(address)
     try:
         length = 24 if ip_address(address).version == 4 else 48
     except ValueError:
