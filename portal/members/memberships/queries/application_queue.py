@@ -92,7 +92,7 @@ def select_applications(filters: ApplicationFilter, *, actor: Actor, now: dateti
             MembershipApplication.deferred_until,
             MembershipApplication.size,
             MembershipApplication.price_ore,
-            MembershipApplication.first_approved_at,
+            MembershipApplication.first_approved_by_id.in_(able).label("has_first_approval"),
             Organisation.display_name,
             MembershipTier.name_en,
             MembershipTier.name_nb,

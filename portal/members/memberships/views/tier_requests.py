@@ -10,6 +10,7 @@ from portal.members.blueprint import bp
 from portal.members.memberships import policy as memberships_policy
 from portal.members.memberships.forms.terms import AgreeForm, RefuseForm
 from portal.members.memberships.queries import tier_requests as tier_requests_queries
+from portal.members.memberships.queries.applications import handlers
 from portal.members.memberships.queries.tier_changes import tier_undone_by
 from portal.members.memberships.rules import periods as periods_rules
 from portal.members.memberships.service import tier_requests as tier_requests_service
@@ -30,7 +31,8 @@ def redirect_to_queue() -> ResponseReturnValue:
 def tier_requests() -> ResponseReturnValue:
     """List what members ask for, the oldest first."""
     page = tier_requests_queries.open_requests(request.args.get("mark"), actor=current_actor())
-    return render_template("members/memberships/requests.html", found=page)
+    handler_ids = {person.id for person in handlers(now=request_time())}
+    return render_template("members/memberships/requests.html", found=page, handler_ids=handler_ids)
 
 
 @bp.route("/admin/membership/requests/<uuid:id>", methods=["GET", "POST"])

@@ -23,3 +23,13 @@ def test_it_names_nobody_until_a_colleague_acts(browser, session, make, submissi
     browser.fill("members.ask_joining", {question["name"]: "How many?"}, id=submission.id)
     browser.sign_in(founder)
     assert colleague.email in browser.get("members.joining", id=submission.id).text
+
+
+def test_their_first_approval_is_not_shown_in_the_queue(browser, make, submission, staff, tier):
+    tier.two_approve = True
+    browser.sign_in(staff)
+    browser.fill("members.approve_joining", id=submission.id)
+    browser.sign_in(make.staff("membership"))
+    assert "approved by one of two" in browser.get("members.joining_queue").main.text
+    staff.state = "blocked"
+    assert "approved by one of two" not in browser.get("members.joining_queue").main.text

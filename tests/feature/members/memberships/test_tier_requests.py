@@ -426,3 +426,14 @@ def test_the_reason_for_declining_is_read_in_the_language_of_the_page(
     browser.sign_in(make.colleague(row.organisation, language="nb"))
     page = browser.get("members.membership", slug=row.organisation.slug)
     assert page.select_one("dd.said").text == "Gull er fullt."
+
+
+def test_the_list_shows_a_first_approval_while_it_counts(browser, make, member, request_tier, gold):
+    gold.two_approve = True
+    wish, first = request_tier(member(YEAR)), make.staff("membership")
+    browser.sign_in(first)
+    browser.fill("members.tier_request", {}, id=wish.id)
+    browser.sign_in(make.staff("membership"))
+    assert "approved by one of two" in browser.get("members.tier_requests").main.text
+    first.state = "blocked"
+    assert "approved by one of two" not in browser.get("members.tier_requests").main.text
