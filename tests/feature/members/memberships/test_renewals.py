@@ -235,6 +235,10 @@ def test_a_run_that_is_thrown_away_renews_nobody(session, browser, member, begun
     member(YEAR)
     run = begun()
     browser.press("members.renewal_run", "Throw the run away", id=run.id)
+    page = browser.get("members.renewal_run", id=run.id).main.text
+    assert "This run was thrown away." in page
+    assert "to renew" not in page
+    assert "To be renewed" not in page
     browser.send("members.start_renewals", {"edited_version": run.version}, expect=409, id=run.id)
     work()
     assert len(periods(session)) == 1
