@@ -262,3 +262,12 @@ def test_of_two_passkeys_only_the_one_that_signs_is_used(browser, session, keyho
     sign_in_with(browser, phone)
     used = select(Passkey.name).where(Passkey.last_used_at.is_not(None))
     assert session.scalars(used).all() == ["My phone"]
+
+
+def test_none_is_offered_at_an_address_where_it_cannot_be_made(app, browser, make, monkeypatch):
+    browser.sign_in(make.Person())
+    assert browser.get("members.new_passkey").select("form[data-passkey]")
+    monkeypatch.setitem(app.config, "BASE_URL", "https://portal.example:8443")
+    page = browser.get("members.new_passkey")
+    assert "when you open this portal at https://portal.example:8443." in page.main.text
+    assert not page.select("form[data-passkey]")
