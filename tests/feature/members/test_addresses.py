@@ -303,3 +303,16 @@ def test_the_page_says_at_what_hour_the_button_stops_working(browser, at, kari):
     browser.fill("members.add_address", {"email": SECOND})
     text = " ".join(browser.get("members.addresses").text.split())
     assert "works until Friday 4 December 2026 at 09:00" in text
+
+
+def test_nobody_is_said_to_be_reached_where_letters_come_back(browser, another_browser, make):
+    person = make.Person()
+    browser.sign_in(person)
+    assert "We reach you here." in browser.get("members.addresses").main.text
+    another_browser.sign_in(make.staff("membership"))
+    another_browser.press("members.person_addresses", "Stop writing to it", id=person.id)
+    page = browser.get("members.addresses").main.text
+    assert "Letters come back since" in page
+    assert "We reach you here." not in page
+    another_browser.press("members.person_addresses", "Write to it again", id=person.id)
+    assert "We reach you here." in browser.get("members.addresses").main.text
