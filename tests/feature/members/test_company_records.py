@@ -1,6 +1,6 @@
 """What the register of companies says later: asked by the worker, looked at by staff."""
 
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from sqlalchemy import select
@@ -257,3 +257,15 @@ def test_staff_find_again_what_they_left(app, session, make, browser, answers, c
     browser.press("members.company_record", "Leave it as it is", slug=company.slug)
     assert is_linked_for(staff)
     assert not is_linked_for(make.colleague(company))
+
+
+def test_the_page_tells_age_size_and_end_of_a_company(browser, session, make, company):
+    record = CompanyRecord(
+        organisation=company, name=company.legal_name, asked_at=clock.now(),
+        founded_on=date(1999, 1, 2), employees=12345, deleted_on=date(2026, 3, 1),
+    )  # fmt: skip
+    session.add(record)
+    browser.sign_in(make.staff("membership"))
+    page = browser.get("members.company_record", slug=company.slug)
+    facts = {fact.text for fact in page.select("dd")}
+    assert {"2 January 1999", "12,345", "Deleted on 1 March 2026"} <= facts
