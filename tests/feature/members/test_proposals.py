@@ -296,3 +296,16 @@ def test_a_new_name_is_told_to_staff_who_may_answer(make, firm, asks, letters):
     make.Affiliation(person=inside, organisation=firm)
     asks(display_name="New Name")
     assert [len(letters(each.email)) for each in (inside, administrator)] == [0, 1]
+
+
+def test_an_administrator_who_did_not_ask_is_not_told_that_they_did(
+    browser, make, firm, boss, asks, letters
+):
+    other = make.colleague(firm)
+    asks(display_name="New Name")
+    boss.state = "blocked"
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.identity", {"display_name": "Newer Name"}, slug=firm.slug)
+    [letter] = letters(other.email)
+    assert "in place of what was asked for" in " ".join(letter.text.split())
+    assert "you asked" not in letter.text

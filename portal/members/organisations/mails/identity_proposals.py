@@ -38,7 +38,7 @@ def change_accepted(row: OrganisationProposal, person: Person) -> Letter:
         subject=Sentence(N_("The change to %(organisation)s is made"), words),
         paragraphs=(
             Sentence(N_("Hello %(name)s,"), {"name": person.name}),
-            Sentence(N_("We have checked what you asked for, and %(organisation)s is called and"
+            Sentence(N_("We have checked what was asked for, and %(organisation)s is called and"
                         " registered so from now on. Its address here stays."), words),
         ),
         button=(
@@ -50,14 +50,14 @@ def change_accepted(row: OrganisationProposal, person: Person) -> Letter:
 
 def changed_by_staff(row: OrganisationProposal, person: Person) -> Letter:
     """Tell whoever asked that staff made a change of their own in its place."""
-    text = N_("We have entered name and number of %(organisation)s ourselves, in place of what you"
+    text = N_("We have entered name and number of %(organisation)s ourselves, in place of what was"
               " asked for. If something is still wrong, ask again.")  # fmt: skip
     words = proposal_values(row)
     return Letter(
         **mail.to(person),
         subject=Sentence(N_("About the change that was asked for %(organisation)s"), words),
         paragraphs=(Sentence(N_("Hello %(name)s,"), {"name": person.name}), Sentence(text, words)),
-        button=(Sentence(N_("See what you asked for")), page_of(row)),
+        button=(Sentence(N_("See what was asked for")), page_of(row)),
         why=ASKED if person.id == row.proposed_by_id else TASKS,
     )
 
@@ -70,11 +70,11 @@ def change_declined(row: OrganisationProposal, person: Person) -> Letter:
         subject=Sentence(N_("The change to %(organisation)s is not made"), words),
         paragraphs=(
             Sentence(N_("Hello %(name)s,"), {"name": person.name}),
-            Sentence(N_("We looked at what you asked for, and left %(organisation)s as it is. We"
+            Sentence(N_("We looked at what was asked for, and left %(organisation)s as it is. We"
                         " write: “%(reason)s”"), words),
             Sentence(N_("If this is a mistake, ask again and tell us more.")),
         ),
-        button=(Sentence(N_("See what you asked for")), page_of(row)),
+        button=(Sentence(N_("See what was asked for")), page_of(row)),
         why=ASKED if person.id == row.proposed_by_id else TASKS,
     )  # fmt: skip
 
