@@ -463,3 +463,17 @@ def test_running_contracts_go_on_with_the_partner_that_stayed(browser, make, mer
     browser.sign_in(make.staff("programmes"))
     assert running.title in browser.get("site.desk").text
     assert (running.partner, ended.partner) == (partner, former)
+
+
+def test_two_that_are_kept_apart_say_why_and_that_neither_goes(browser, session, make, staff):
+    lost, kept = make.Organisation(), make.Organisation()
+    browser.sign_in(staff["first"])
+    answers = {"called": kept.slug, "reason": "The same name."}
+    browser.fill("members.merge_organisation", answers, slug=lost.slug)
+    id = session.scalar(select(MergeRecord.id))
+    browser.sign_in(staff["second"])
+    browser.send("members.decline_merge", {"reason": "Two owners."}, id=id)
+    page = browser.get("members.merge", id=id).main.text
+    assert "Why they stay apart: Two owners." in page
+    assert "This one goes" not in page
+    assert "What moves" not in page
