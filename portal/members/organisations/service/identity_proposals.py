@@ -208,8 +208,7 @@ def change_identity(
             write = identity_proposals.change_accepted
         mail.queue(*(write(row, person) for person in people_to_notify(row)))
     supersede_proposal(organisation, actor=actor, now=now)
-    behalf = None if actor.belongs_to(organisation.id) else organisation.id
-    about = AuditContext(organisation_id=organisation.id, on_behalf_of_id=behalf)
+    about = AuditContext(organisation_id=organisation.id, on_behalf_of_id=organisation.id)
     audit.record(MemberAction.IDENTITY_CHANGED, organisation, actor=actor, now=now, about=about)
 
 
