@@ -203,3 +203,16 @@ def test_a_period_with_a_price_for_its_size_does_not_keep_that_for_any(
     make.MembershipPeriod(membership=membership, tier=gold, **span)
     browser.sign_in(staff)
     browser.send("members.take_away_price", id=typed.id, expect=status)
+
+
+def test_what_is_free_has_no_vote_or_few_seats_says_so(browser, make):
+    free = make.MembershipTier(about_en="For students.", votes=0, seats=1)
+    make.TierPrice(tier=free, price_ore=0)
+    by_size = make.MembershipTier(rank=2)
+    make.TierPrice(tier=by_size)
+    make.TierPrice(tier=by_size, band="micro", price_ore=0)
+    offers = browser.get("members.join").select(".offer")
+    first, second = (" ".join(offer.get_text(" ").split()) for offer in offers)
+    assert "For students. Free A seat in the members’ assembly, without a vote" in first
+    assert "1 person of yours takes part" in first
+    assert "Fewer than 10 people Free Other sizes NOK 12,000" in second
