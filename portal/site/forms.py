@@ -10,6 +10,7 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, EqualTo, StopValidation
 
 from portal.core.addresses import email_address
+from portal.core.networks import network_of
 from portal.members.accounts.rules.passwords import weakness
 from portal.models import Cluster, Page
 from portal.platform import passwords, throttle
@@ -122,7 +123,7 @@ class SetUpForm(CodeField, ClusterFields, Form):
 
     def validate_code(self, field: TrimmedField) -> None:
         """Refuse a wrong code before anything is hashed or kept."""
-        throttle.hit("10 per 5 minutes", "set-up", request.remote_addr or "")
+        throttle.hit("10 per 5 minutes", "set-up", network_of(request.remote_addr))
         throttle.hit("100 per 5 minutes", "set-up")
         if not service.is_good_code(field.data or "", now=request_time()):
             raise StopValidation(translate_sentence(service.WRONG_CODE))

@@ -10,6 +10,7 @@ from threading import Lock
 from flask import current_app, request
 
 from portal.core.errors import TooOften
+from portal.core.networks import network_of
 from portal.core.wording import N_, Sentence
 from portal.platform.auth.who import actor_if_read
 
@@ -46,6 +47,7 @@ def count_form() -> None:
     if not current_app.config["COUNTS_FORMS"]:
         return
     actor = actor_if_read()
-    sender, most = (str(actor.id), ACCOUNT) if actor else (request.remote_addr or "", NETWORK)
+    sender = str(actor.id) if actor else network_of(request.remote_addr)
+    most = ACCOUNT if actor else NETWORK
     if COUNTER.add(sender) > most:
         raise TooOften(WAIT, seconds=MINUTE)

@@ -53,6 +53,15 @@ def test_more_forms_than_people_send_wait_and_what_was_typed_stays(browser, make
     browser.fill("members.account", {"name": "Per"})
 
 
+def test_strangers_are_counted_by_their_ipv6_network(browser, monkeypatch):
+    monkeypatch.setitem(browser.client.application.config, "COUNTS_FORMS", True)
+    monkeypatch.setattr(form_rates, "COUNTER", form_rates.FormCounter())
+    monkeypatch.setattr(form_rates, "NETWORK", 1)
+    for address, status in (("2001:db8:1::1", 422), ("2001:db8:1::2", 429), ("2001:db8:2::1", 422)):
+        browser.client.environ_base["REMOTE_ADDR"] = address
+        browser.fill("members.sign_in", expect=status)
+
+
 def test_more_files_than_people_send_wait(browser, make, monkeypatch):
     monkeypatch.setattr(uploads, "FILES", "1 per 1 hour")
     browser.sign_in(make.staff("editor"))

@@ -8,6 +8,7 @@ from wtforms import SelectField
 from wtforms.validators import DataRequired
 
 from portal.core.errors import TooOften
+from portal.core.networks import network_of
 from portal.events.forms.fields import LINE, email_field, ticket_choices
 from portal.events.queries.tickets import free_tickets
 from portal.events.service.registrations import Attendee
@@ -48,7 +49,7 @@ class GuestForm(Form):
         """Count the letter that is asked for."""
         super().read()
         if self.accepted:
-            self.count(request.remote_addr or "", tokens.digest(self.email.data))
+            self.count(network_of(request.remote_addr), tokens.digest(self.email.data))
 
     def count(self, network: str, address: str) -> None:
         """Count one letter. Raises TooOften for a network or everybody, never for an address.

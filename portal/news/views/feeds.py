@@ -5,6 +5,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.core.errors import Missing
+from portal.core.networks import network_of
 from portal.models import Actor, NewsFeed
 from portal.news import policy
 from portal.news.presentation.feeds import TYPES, WRITERS, Feed
@@ -83,7 +84,7 @@ def feed_of_reader(token: str, kind: str, *, actor: Actor | None) -> tuple[Actor
     try:
         return feeds.reader(token, now=request_time()), kind
     except Missing:
-        throttle.hit("60 per 1 hour", "news-feed", request.remote_addr or "")
+        throttle.hit("60 per 1 hour", "news-feed", network_of(request.remote_addr))
         raise
 
 

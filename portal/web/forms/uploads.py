@@ -9,6 +9,7 @@ from flask_wtf.file import FileField
 from wtforms.validators import StopValidation
 
 from portal.core.errors import Mistake, Refused, Unavailable
+from portal.core.networks import network_of
 from portal.core.wording import N_, Sentence
 from portal.platform import files, throttle
 from portal.platform.auth.who import find_actor
@@ -38,7 +39,7 @@ class UploadField(FileField):  # type: ignore[misc]  # WTForms has no type hints
         if not self.data:
             return
         actor = find_actor()
-        throttle.hit(FILES, "files", str(actor.id) if actor else request.remote_addr or "")
+        throttle.hit(FILES, "files", str(actor.id) if actor else network_of(request.remote_addr))
         try:
             self.upload = self.check(self.data.read(), self.data.filename or "")
         except Refused as refusal:

@@ -4,8 +4,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from portal.core.networks import prefix_of
 from portal.members.accounts.forms import throttling
-from portal.members.accounts.service.sessions import prefix_of
 from portal.platform import throttle, tokens
 from tests.feature.members.conftest import PASSWORD, path_in
 from tests.feature.members.test_accounts import NEW

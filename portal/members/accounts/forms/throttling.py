@@ -12,8 +12,8 @@ from flask import Response, current_app, request
 from itsdangerous import BadSignature, URLSafeSerializer
 from sqlalchemy import select
 
+from portal.core.networks import network_of
 from portal.extensions import db
-from portal.members.accounts.service.sessions import prefix_of, unmapped
 from portal.models import EmailAddress, Person
 from portal.platform import limits, throttle, tokens
 from portal.platform.auth.who import request_time
@@ -146,9 +146,8 @@ def account_key(person_id: UUID | None, email: str) -> str:
 
 
 def network() -> str:
-    """Return the key that tries are counted under: an IPv4 address or an IPv6 network."""
-    address = unmapped(request.remote_addr or "")
-    return prefix_of(address) if ":" in address else address
+    """Return the network that this request comes from."""
+    return network_of(request.remote_addr)
 
 
 def unlock_account(person_id: UUID) -> None:

@@ -2,12 +2,12 @@
 
 from dataclasses import dataclass
 from datetime import datetime
-from ipaddress import IPv6Address, ip_address, ip_network
 from uuid import UUID
 
 from sqlalchemy import insert, select
 
 from portal.core.errors import Mistake, Refused, require_found
+from portal.core.networks import prefix_of
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.mails import sessions
@@ -171,24 +171,6 @@ def record_sign_in(
         person.verified_at = None
         secret = issue_token(person, TokenPurpose.VERIFY, now=now)
         mail.queue(sessions.reconfirm_address(person, secret))
-
-
-def unmapped(address: str) -> str:
-    """Return an IPv4 address as such, which a server that listens on IPv6 too calls “::ffff:…”."""
-    try:
-        return str(IPv6Address(address).ipv4_mapped or address)
-    except ValueError:
-        return address
-
-
-def prefix_of(address: str) -> str:
-    """Return the network prefix of an IP address."""
-    address = unmapped(address)
-    try:
-        length = 24 if ip_address(address).version == 4 else 48
-    except ValueError:
-        return ""
-    return str(ip_network(f"{address}/{length}", strict=False))
 
 
 def close_session(session: LoginSession | None, *, now: datetime, reason: str) -> None:
