@@ -3,12 +3,15 @@
 from typing import Any, Self
 from uuid import UUID
 
+from flask import request
 from flask_babel import gettext, lazy_gettext as _
 from wtforms import EmailField, RadioField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, Optional, Regexp, StopValidation
 
 from portal.core.addresses import email_address
+from portal.core.errors import NotAllowed
+from portal.core.wording import N_, Sentence
 from portal.governance.bodies.namesakes import person_choices
 from portal.governance.meetings import policy
 from portal.governance.meetings.forms.fields import (
@@ -30,6 +33,10 @@ from portal.web.forms.form import BlankForm, Form, VersionedForm
 from portal.web.forms.times import ZonedField
 from portal.web.forms.uploads import UploadField
 from portal.web.forms.words import WordField, choices
+
+ONESELF_ONLY = Sentence(
+    N_("You can only step out yourself. Whoever leads the body notes it for others.")
+)
 
 
 class MeetingFields(Form):
@@ -215,6 +222,9 @@ class StepOutForm(BlankForm):
         item: AgendaItem = subjects[0]
         form, actor = cls(), current_actor()
         if not policy.prepares_item(actor, item):
+            named = {request.form.get("person_id"), request.form.get("address")}
+            if named - {None, "", str(actor.id)}:  # from a page of when they led the body
+                raise NotAllowed(ONESELF_ONLY)
             del form.person_id, form.address
             return form
         seated = person_choices(people_at(item.meeting))

@@ -224,3 +224,15 @@ def test_who_leads_still_reads_why_somebody_stepped_out(office, make, item, per,
     page = office.get("governance.step_out", id=item.id)
     assert WRITTEN in said_instead(page)
     assert "Owns the seller." in page.main.text
+
+
+def test_a_former_secretary_does_not_step_out_in_place_of_whom_they_chose(
+    secretary, session, item, kari, per
+):
+    typed = {"person_id": str(per.id), "reason": TYPED}
+    send = keep_open(secretary, "governance.step_out", typed, id=item.id)
+    [seat] = (seat for seat in seats(session, item.meeting) if seat.person is kari)
+    change(session, seat, role="member")
+    page = send(403).main.text
+    assert ("only step out yourself" in page, TYPED in page) == (True, True)
+    assert count(session, Recusal) == 0
