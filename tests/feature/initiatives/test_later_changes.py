@@ -317,7 +317,7 @@ def test_a_reply_kept_over_a_sign_in_is_shown_when_its_question_was_taken_back(
     another_browser.sign_in(questioned.asked_by, now=NOW)
     kept = another_browser.get("members.unsent").select_one("form:has([name=shown_again])")
     page = another_browser.open("POST", kept["action"], data=data_to_submit(kept), expect=200)
-    assert "Ten thousand pictures." in page.main.text
+    assert page.main.text.count("Ten thousand pictures.") == 1
 
 
 @pytest.mark.parametrize(
