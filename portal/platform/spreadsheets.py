@@ -43,6 +43,9 @@ ZIP, OLE = b"PK\x03\x04", b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 #: What opening an archive says of one that is broken, locked, or packed in a way that is not ours.
 BROKEN_ARCHIVE = (zipfile.BadZipFile, ValueError, OSError, RuntimeError, EOFError, zlib.error)
 DELIMITERS = (";", "\t", ",", "|")
+LINE_END = re.compile(r"[\r\n]")
+#: A quotation mark with what is no text behind it: spaces, or the Ctrl-Z that ends an old file.
+PADDED_QUOTE = re.compile(r'"[ \x1a]+')
 #: A cell that our downloads mark so that it does not become a formula; the mark is no part of it.
 GUARDED = ("'=", "'+", "'-", "'@", "'\t", "'\r", "'\n", "'\uff1d", "'\uff0b", "'\uff0d", "'\uff20")
 
@@ -276,22 +279,31 @@ def read_text(content: bytes, count_known: CountKnown) -> Iterator[Sequence[str]
     sign = ""
     if text[:4].lower() == "sep=" and len(text) > 4:  # Excel's own note of the sign it used
         sign, text = text[4], "\n" + text.partition("\n")[2]
-    # The last row is now an empty one, unless an open quotation mark has swallowed it.
-    rows = split_cells(text + "\n\n", sign or find_delimiter(text, count_known))
-    count, row = 0, None
+    sign = sign or find_delimiter(text, count_known)
+    text += "\n"  # a cell that is left open in the last row now holds a line end, too
+    lines, start = StringIO(text, newline=""), 0
     try:
-        for row in rows:
-            count += 1
+        for number, row in enumerate(split_cells(lines, sign), start=1):
+            if LINE_END.search("".join(row)) and is_left_open(text[start : lines.tell()], sign):
+                raise Refused(Sentence(OPEN_QUOTE, {"row": number}))
+            start = lines.tell()
             yield row
     except csv.Error as error:
         raise Refused(BROKEN) from error
-    if row:
-        raise Refused(Sentence(OPEN_QUOTE, {"row": count}))
 
 
-def split_cells(text: str, sign: str) -> Iterator[Sequence[str]]:
-    """Split a text into rows of cells."""
-    return csv.reader(StringIO(text, newline=""), delimiter=sign, skipinitialspace=True)
+def split_cells(lines: Iterable[str], sign: str, *, strict: bool = False) -> Iterator[list[str]]:
+    """Split lines into rows of cells."""
+    return csv.reader(lines, delimiter=sign, skipinitialspace=True, strict=strict)
+
+
+def is_left_open(row: str, sign: str) -> bool:
+    """Tell whether a quoted cell runs to the end, or to a quotation mark that ends no cell."""
+    try:
+        list(split_cells(StringIO(PADDED_QUOTE.sub('"', row), newline=""), sign, strict=True))
+    except csv.Error:
+        return True
+    return False
 
 
 def decode_text(content: bytes) -> str:
@@ -325,7 +337,7 @@ def find_delimiter(text: str, count_known: CountKnown) -> str:
 
     def score(sign: str) -> tuple[int, int, int]:
         try:
-            rows = list(islice(split_cells(text[:65_536], sign), 30))
+            rows = list(islice(split_cells(StringIO(text[:65_536], newline=""), sign), 30))
         except csv.Error:
             return (0, 0, 0)
         widths = [len(row) for row in rows if len(row) > 1]

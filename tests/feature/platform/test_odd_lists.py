@@ -28,6 +28,19 @@ def test_an_open_quotation_mark_swallows_no_rows(refusal):
     assert "Row 2 has a quotation mark that is never closed." in refusal(content)
 
 
+@pytest.mark.parametrize("note", ['"Ring; skriv"', 'Har en 27" skjerm'])
+def test_nor_does_it_up_to_the_quotation_mark_of_a_later_row(refusal, note):
+    content = csv([*HEADINGS, "Notat"], [*FJORD, '"Ring dem'], [*SKOG, note])
+    assert "Row 2 has a quotation mark that is never closed." in refusal(content)
+
+
+@pytest.mark.parametrize("end", ["", "\r", "\r\n", " \n", "\x1a"])
+def test_quotation_marks_that_swallow_nothing_are_read(end):
+    text = 'Navn;Notat\n"Fjord" AS;27" skjerm\nSkog;"Ring\n""Kari"" nå"' + end
+    table = spreadsheets.read_table(text.encode(), "list.csv", count_known=len)
+    assert table.rows[1:] == [(2, ["Fjord AS", '27" skjerm']), (3, ["Skog", 'Ring\n"Kari" nå'])]
+
+
 def test_nor_does_it_in_a_list_that_is_longer_than_any_cell(refusal):
     content = csv(HEADINGS, ['"Fjord'], *[SKOG] * 2_500)
     assert "We cannot read this file as a list." in refusal(content)
