@@ -216,11 +216,12 @@ def test_who_answers_second_reads_who_answered_and_how_far_it_is(
     page = another_browser.send("initiatives.answer", late, id=asked.id, expect=409)
     assert others in page.main.text
     assert "Agreed" in page.select_one(".lead").text
-    assert "We are on holiday." in page.main.text
+    assert page.main.text.count("We are on holiday.") == 1
     again = {"answer": "yes", "quantity": "10", "text": "Gladly."}
     page = browser.send("initiatives.answer", again, id=asked.id, expect=409)
     assert f"You have answered this already, {when}" in page.main.text
     assert "was not sent" not in page.main.text
+    assert page.select_one("#left-over") is None
     another_browser.get("initiatives.answer", id=asked.id, expect=302)
     page = another_browser.open("GET", another_browser.response.location)
     assert others in page.main.text
