@@ -278,7 +278,7 @@ def read_text(content: bytes, count_known: CountKnown) -> Iterator[Sequence[str]
         raise Refused(BROKEN)
     sign = ""
     if text[:4].lower() == "sep=" and len(text) > 4:  # Excel's own note of the sign it used
-        sign, text = text[4], "\n" + text.partition("\n")[2]
+        sign, text = text[4], re.sub(r"^[^\r\n]*", "", text)
     sign = sign or find_delimiter(text, count_known)
     text += "\n"  # a cell that is left open in the last row now holds a line end, too
     lines, start = StringIO(text, newline=""), 0

@@ -194,6 +194,15 @@ def test_a_vote_that_is_announced(make, refusal):
 def test_a_meeting_whose_minutes_are_written(make, refusal):
     meeting = make.BodyMeeting(state=BodyMeetingState.MINUTED)
     assert "The agenda stays as it is." in refusal("governance.add_item", id=meeting.id)
+    item = make.AgendaItem(meeting=meeting)
+    assert "The agenda stays as it is." in refusal("governance.edit_item", id=item.id)
+
+
+def test_an_item_that_is_dropped_or_resolved(make, refusal):
+    dropped, resolved = make.AgendaItem(drop_reason="Not ready"), make.AgendaItem()
+    make.Resolution(body=resolved.meeting.body, item=resolved)
+    assert "This item was dropped." in refusal("governance.edit_item", id=dropped.id)
+    assert "It stays as it is." in refusal("governance.edit_item", id=resolved.id)
 
 
 def test_a_meeting_that_is_called(make, refusal):

@@ -76,8 +76,9 @@ def test_the_sign_that_cuts_rows_alike_is_taken_though_others_are_more():
     assert cells(content) == [["Name", "About"], ["A", "one, two, three, four"], ["B", "five, six"]]
 
 
-def test_excels_own_note_of_its_sign_is_minded_and_counts_as_a_row():
-    table = read_table(b"sep=|\r\nName|Town\r\nA;B|C\r\n", "list")
+@pytest.mark.parametrize("line_end", [b"\r\n", b"\n", b"\r"])
+def test_excels_own_note_of_its_sign_is_minded_and_counts_as_a_row(line_end):
+    table = read_table(line_end.join([b"sep=|", b"Name|Town", b"A;B|C", b""]), "list")
     assert table.rows == [(2, ["Name", "Town"]), (3, ["A;B", "C"])]
 
 

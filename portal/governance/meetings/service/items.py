@@ -129,9 +129,15 @@ def lock_item(item: AgendaItem, *, actor: Actor) -> None:
         raise NotAllowed
     lock_agenda(item.meeting)
     lock(item)
-    require_not_dropped(item)
-    if queries.resolutions_of([item.id]):
-        raise Refused(FROZEN)
+    if reason := why_not_editable(item):
+        raise Refused(reason)
+
+
+def why_not_editable(item: AgendaItem) -> Sentence | None:
+    """Say that the agenda is closed, or that the item is dropped or resolved, if so."""
+    if reason := why_closed(item.meeting) or why_dropped(item):
+        return reason
+    return FROZEN if queries.resolutions_of([item.id]) else None
 
 
 def why_not_droppable(item: AgendaItem, *, now: datetime) -> Sentence | None:

@@ -41,8 +41,10 @@ def edit_item(item: AgendaItem, form: EditItemForm) -> ResponseReturnValue:
         papers = queries.papers_of([item.id]).get(item.id, ())
         can_drop = item.meeting.called_at and item.meeting.starts_at > request_time()
         page = "governance/meetings/edit_item.html"
-        stays = service.was_called_to(item)
-        return form.page(page, item=item, papers=papers, can_drop=can_drop, stays=stays)
+        stays, closed = service.was_called_to(item), service.why_not_editable(item)
+        return form.page(
+            page, item=item, papers=papers, can_drop=can_drop, stays=stays, closed=closed
+        )
     version, paper, actor = form.edited_version.data, form.paper.upload, current_actor()
     service.edit_item(
         item, form.words(), version=version, paper=paper, actor=actor, now=request_time()

@@ -143,7 +143,10 @@ def call_meeting(meeting: BodyMeeting, form: CallForm) -> ResponseReturnValue:
         page = "governance/meetings/call.html"
         return form.page(page, meeting=meeting, late=late, closed=closed, **whom)
     service.call_meeting(meeting, reason=form.reason.data or "", actor=current_actor(), now=now)
-    flash(_("The meeting is called. Everybody gets an e-mail with the agenda."), "good")
+    if any(member_queries.whom_to_call(meeting, now=now).values()):
+        flash(_("The meeting is called. Everybody gets an e-mail with the agenda."), "good")
+    else:
+        flash(_("The meeting is called, but there is nobody to write to yet."), "warning")
     warn_of_unreached_invitees(meeting)
     return redirect_to_meeting(meeting)
 

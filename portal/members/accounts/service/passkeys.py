@@ -22,14 +22,19 @@ TAKEN = Sentence(N_("This passkey is part of an account already."))
 ENOUGH = Sentence(N_("You have as many passkeys as anybody may have. Remove one first."))
 
 
+def why_no_more(actor: Actor) -> Sentence | None:
+    """Say that somebody has as many passkeys as anybody may have, if they do."""
+    existing = select(Passkey.id).where(Passkey.person_id == actor.id).limit(MOST)
+    return ENOUGH if len(db.session.scalars(existing).all()) >= MOST else None
+
+
 def add_passkey(new: NewPasskey, name: str, *, actor: Actor, now: datetime) -> Passkey:
     """Let somebody sign in with a passkey that their device made."""
     person = lock_person(db.session.get_one(Person, actor.id))
     if db.session.scalar(select(Passkey.id).where(Passkey.credential_id == new.credential_id)):
         raise Mistake("name", TAKEN)
-    existing = select(Passkey.id).where(Passkey.person_id == person.id).limit(MOST)
-    if len(db.session.scalars(existing).all()) >= MOST:
-        raise Refused(ENOUGH)
+    if reason := why_no_more(actor):
+        raise Refused(reason)
     row = Passkey(
         person_id=person.id,
         credential_id=new.credential_id,

@@ -51,7 +51,8 @@ def new_passkey_challenge() -> ResponseReturnValue:
 def new_passkey(form: NewPasskeyForm) -> ResponseReturnValue:
     """Add a passkey."""
     if not form.accepted or form.registration is None:
-        return form.page("members/factors/new_passkey.html")
+        closed = passkeys.why_no_more(current_actor())
+        return form.page("members/factors/new_passkey.html", closed=closed)
     passkeys.add_passkey(
         form.registration, form.name.data or "", actor=current_actor(), now=request_time()
     )

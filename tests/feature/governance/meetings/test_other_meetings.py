@@ -98,6 +98,8 @@ def test_a_call_to_a_body_without_seats_promises_nobody_a_letter(office, make, b
     page = office.get("governance.call_meeting", id=meeting.id)
     assert "Nobody has a seat that counts today." in page.text
     assert "These people get an e-mail" not in page.text
+    office.fill("governance.call_meeting", {"reason": "Urgent"}, id=meeting.id)
+    assert "nobody to write to yet" in office.get("governance.meeting", id=meeting.id).text
 
 
 def test_what_is_still_to_be_done_is_named_in_the_readers_language(browser, make, meeting, kari):

@@ -19,6 +19,7 @@ from portal.models import (
 )
 from tests.factories.base import days
 from tests.support.browser import filled_in
+from tests.support.refusals import keep_open
 
 
 @pytest.fixture
@@ -249,9 +250,9 @@ def test_no_statement_changes_a_resolution(session, loan, browser):
 
 @pytest.mark.both_databases
 def test_what_was_resolved_holds_on_to_its_item(browser, session, loan):
+    send = keep_open(browser, "governance.edit_item", {"proposal": "Less."}, id=loan.id)
     resolve(browser, loan)
-    page = browser.fill("governance.edit_item", {"proposal": "Less."}, id=loan.id, expect=409)
-    assert "It stays as it is." in page.text
+    assert "It stays as it is." in send(409).text
 
 
 def test_each_reads_what_is_meant_for_them(browser, make, session, board, kari, per):

@@ -107,6 +107,9 @@ def test_a_code_signs_in_one_of_two_browsers(browser, another_browser, with_app,
 def test_there_is_a_limit_to_passkeys(browser, session, person, device, monkeypatch):
     monkeypatch.setattr(passkeys, "MOST", 1)
     add_passkey(browser, device())
+    page = browser.get("members.new_passkey").main  # before the device makes a key in vain
+    assert "Remove one first" in page.text
+    assert not page.form
     assert "Remove one first" in add_passkey(browser, device(), expect=409).main.text
     assert count(session, Passkey) == 1
 
