@@ -93,6 +93,18 @@ def test_a_column_of_roles_without_any_of_ours_holds_job_titles():
     assert "role" in match_columns(headings, [["Fjord"]])
 
 
+@pytest.mark.parametrize(
+    ("names", "field"),
+    [
+        (["Fjord AS", "Skog Ltd.", "Høgskolen"], "display_name"),
+        (["Kari Aas", "Ola Ås", "Fjord AS"], "person_name"),
+    ],
+)
+def test_a_bare_name_beside_addresses_is_told_by_how_most_names_end(names, field):
+    rows = [[name, "Per Berg", "post@fjord.example"] for name in names]
+    assert match_columns(["Navn", "Hvem", "E-post"], rows) == {field: 0, "email": 2}
+
+
 def test_our_own_headings_are_all_known():
     left_out = {"given_name", "family_name"}
     fields = [field for field in FIELDS if field.key not in left_out]

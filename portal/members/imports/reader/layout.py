@@ -6,6 +6,7 @@ These are guesses that staff see and correct before any row is read by them.
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
+from portal.core.alphabet import name_key, organisation_key
 from portal.members.imports.reader.fields import FIELDS, PERSON
 from portal.members.imports.reader.vocabulary import holds_titles
 from portal.platform import spreadsheets
@@ -100,7 +101,7 @@ def match_columns(headings: Sequence[str], rows: Sequence[Sequence[str]] = ()) -
             if field_key not in columns and cells and all(what.fullmatch(cell) for cell in cells):
                 columns[field_key] = column
     for column in (at for at, key in enumerate(keys) if key in NAMES):
-        columns.setdefault(whose_name(columns), column)
+        columns.setdefault(whose_name(columns, cells_in_column(rows, column)), column)
     roles = cells_in_column(rows, columns.get("role", MOST_COLUMNS))
     if "title" not in columns and holds_titles(roles):
         columns["title"] = columns.pop("role")
@@ -117,13 +118,16 @@ def columns_by_heading(keys: Sequence[str]) -> dict[str, int]:
     return columns
 
 
-def whose_name(columns: Mapping[str, int]) -> str:
+def whose_name(columns: Mapping[str, int], names: Sequence[str]) -> str:
     """Tell whether a bare “Name” is that of an organisation or of a person.
 
     It is a person's where another column names the organisation, and in a list of addresses that
-    says nothing of an organisation's number.
+    says nothing of an organisation's number, unless most `names` end as those of companies do.
     """
-    of_organisations = columns.keys() & {"number", "person_name", "given_name"}
+    companies = sum(organisation_key(name) != name_key(name) for name in names)
+    of_organisations = (
+        columns.keys() & {"number", "person_name", "given_name"} or companies > len(names) / 2
+    )
     of_people = "display_name" in columns or ("email" in columns and not of_organisations)
     return "person_name" if of_people else "display_name"
 
