@@ -182,8 +182,8 @@ def is_shown_again() -> bool:
 
 def forget_shown() -> None:
     """Remove what was kept, once its writer has it back."""
-    actor, key = find_actor_if_known(), request.form[SHOWN_AGAIN]
+    actor, key = find_actor_if_known(), request.form.get(SHOWN_AGAIN, type=UUID)
     if actor and key:
         with separate_transaction() as connection:
-            own = UnsentForm.person_id == actor.id, UnsentForm.id == UUID(key)
+            own = UnsentForm.person_id == actor.id, UnsentForm.id == key
             connection.execute(delete(UnsentForm).where(*own))

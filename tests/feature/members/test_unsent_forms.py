@@ -165,6 +165,21 @@ def test_it_is_kept_for_a_day_once_and_five_at_most(browser, session, kari, firm
     assert browser.response.location == "/desk"
 
 
+def test_each_form_is_kept_until_its_own_writer_has_it_back(browser, session, make, kari, firm):
+    kept = {"files": False, "expires_at": clock.now() + timedelta(hours=1), "texts": []}
+    others = [UnsentForm(person_id=make.Person().id, path=f"/{n}", **kept) for n in range(5)]
+    session.add_all(others)
+    enter(browser, kari)
+    path, answers = open_form(browser)
+    end_all(session)
+    browser.open("POST", path, data=answers | {"description": LONG}, expect=401)
+    enter(browser, kari)
+    again = filled_in(browser.get("members.unsent").select_one("form:has([name=shown_again])"))
+    for key in (str(others[0].id), "no key", again["shown_again"]):
+        is_back(browser.open("POST", path, data=again | {"shown_again": key}))
+    assert set(session.scalars(select(UnsentForm))) == set(others)
+
+
 def test_without_a_token_of_ours_nothing_is_kept_or_shown(browser, session, kari, firm):
     enter(browser, kari)
     path, answers = open_form(browser)
