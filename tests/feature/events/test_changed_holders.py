@@ -90,3 +90,21 @@ def test_details_that_are_sent_twice_are_saved(browser, make):
     for _time in range(2):
         browser.send("events.correct", opened | {"title": "Editor"}, id=place.id)
     assert place.title == "Editor"
+
+
+def test_an_erasure_leaves_the_places_that_are_over_or_given_back(app, session, make):
+    kari = make.Person()
+    was_there = make.guest(make.ticket(make.Event(past=True)), person=kari)
+    gave_back = make.guest(make.ticket(make.Event()), "withdrawn", person=kari)
+    erase(app, session, kari)
+    assert (was_there.state, gave_back.state) == ("confirmed", "withdrawn")
+
+
+def test_who_leaves_a_company_keeps_the_events_they_were_at(browser, session, make):
+    firm = make.Organisation()
+    boss, kari = make.colleague(firm), make.colleague(firm, "member")
+    past = make.delegate(make.ticket(make.Event(past=True)), organisation=firm, person=kari)
+    browser.sign_in(boss)
+    role = session.scalar(select(Affiliation).filter_by(person_id=kari.id))
+    browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)
+    assert past.person == kari

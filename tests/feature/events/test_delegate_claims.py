@@ -107,3 +107,12 @@ def test_a_vacant_place_is_not_claimed_by_who_takes_over_its_address(app, sessio
     with app.app_context(), transaction():
         claim_places(db.session.get_one(Person, id), now=now)
     assert holder_of(session, place) is None
+
+
+def test_the_place_of_another_accounts_address_is_not_claimed(app, session, make, place):
+    id, other = make.Person(email=place.email).id, make.Person()
+    theirs = make.delegate(place.ticket, email=other.email)
+    session.commit()
+    with app.app_context(), transaction():
+        claim_places(db.session.get_one(Person, id), now=clock.now())
+    assert (holder_of(session, place), holder_of(session, theirs)) == (id, None)

@@ -94,6 +94,13 @@ def test_the_team_sees_what_ends_soon(browser, make, ticket):
     assert lines(browser) == {}
 
 
+def test_drafts_and_events_that_are_over_leave_the_team_alone(browser, make):
+    make.Event(draft=True, registration_closes_at=NOW + timedelta(days=2))
+    make.delegate(make.ticket(make.Event(past=True)), "requested")
+    browser.sign_in(make.staff("events"), now=NOW)
+    assert lines(browser) == {}
+
+
 def test_the_team_sees_who_is_no_member_any_more_at_an_event_for_members(browser, make, ticket):
     gold, today = make.MembershipTier(), NOW.date()
     ticket.event.tiers = [gold]
@@ -104,6 +111,11 @@ def test_the_team_sees_who_is_no_member_any_more_at_an_event_for_members(browser
         make.MembershipPeriod(membership=make.Membership(organisation=company), tier=gold, **span)
         make.delegate(ticket, organisation=company)
     make.delegate(ticket, organisation=make.Organisation(display_name="Guest of ours AS"))
+    gone = make.Organisation(display_name="Comes no more AS")
+    span = {"from_on": today - timedelta(days=400), "to_on": today - timedelta(days=90)}
+    make.MembershipPeriod(membership=make.Membership(organisation=gone), tier=gold, **span)
+    make.delegate(ticket, "withdrawn", organisation=gone)
+    make.delegate(make.ticket(make.Event(title_en="For all")), organisation=gone)
     browser.sign_in(make.staff("events"), now=NOW)
     assert list(lines(browser)) == ["Check who comes to IBC from Lapsed AS, Old AS"]
 

@@ -59,8 +59,11 @@ def test_a_picture_stands_on_the_page_and_where_it_is_shared(browser, session, f
     assert browser.client.get(picture["src"]).mimetype == "image/webp"
 
 
-def test_a_picture_is_seen_where_its_event_is_and_nowhere_else(browser, session, fair):
+def test_a_picture_is_seen_where_its_event_is_and_nowhere_else(browser, session, make, fair):
     address = f"/files/{fair.picture_id}"
+    make.Event(title_en="Another, which everybody sees")
+    browser.sign_in(make.Person(), now=NOW)
+    assert browser.client.get(address).status_code == 404
     browser.sign_out()
     assert browser.client.get(address).status_code == 404
     fair.state, fair.published_at = EventState.PUBLISHED, NOW

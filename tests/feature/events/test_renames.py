@@ -107,6 +107,8 @@ def test_an_erasure_takes_a_former_name_from_a_place_and_nobody_elses(
     for name in holders:
         answers = {"name": name, "email": f"{name[:3]}@example.org"}
         browser.fill("events.substitute", answers, id=place.id)
+    other = make.delegate(place.ticket, person=make.Person(), name="Ola Vik")
+    browser.fill("events.substitute", {"name": "Eva Li", "email": "eva@example.org"}, id=other.id)
     kari.name = "Kari Berg"
     erase(app, session, kari)
-    assert place.replaced_name == "".join(holders[:-1])
+    assert (place.replaced_name, other.replaced_name) == ("".join(holders[:-1]), "Ola Vik")

@@ -39,6 +39,7 @@ def test_the_timeline_names_a_quota_that_has_no_english_name(browser, ticket, si
 
 def test_a_ticket_gets_other_quotas_until_somebody_has_it(browser, make, ticket):
     [stand], hotel = ticket.quotas, make.Quota(event=ticket.event)
+    make.delegate(make.ticket(ticket.event))
     browser.fill("events.edit_ticket", {"quota_ids": str(hotel.id)}, id=ticket.id)
     assert ticket.quotas == [hotel]
     page = browser.fill("events.edit_ticket", {"quota_ids": []}, expect=422, id=ticket.id)
@@ -64,6 +65,7 @@ def test_the_maximum_of_a_ticket_is_not_below_what_one_organisation_has_of_it(
     browser, make, ticket
 ):
     company = make.Organisation()
+    make.delegate(ticket, "withdrawn", organisation=company)
     for kind in (ticket, ticket, make.ticket(ticket.event)):
         make.delegate(kind, organisation=company)
     page = browser.fill(
@@ -72,6 +74,26 @@ def test_the_maximum_of_a_ticket_is_not_below_what_one_organisation_has_of_it(
     assert "has 2 already" in page.select_one("#max_per_organisation-error").text
     browser.fill("events.edit_ticket", {"max_per_organisation": "2"}, id=ticket.id)
     assert ticket.max_per_organisation == 2
+
+
+def test_the_maximum_of_an_event_counts_no_places_at_another(browser, make, ticket):
+    company, elsewhere = make.Organisation(), make.ticket(make.Event())
+    for kind in (ticket, elsewhere, elsewhere):
+        make.delegate(kind, organisation=company)
+    ticket.event.contact = make.staff("events")
+    browser.fill("events.edit_event", {"max_per_organisation": "1"}, slug="fair")
+    assert ticket.event.max_per_organisation == 1
+
+
+def test_a_company_is_not_told_it_has_its_maximum_for_places_at_another_event(
+    browser, make, ticket
+):
+    company, ticket.event.max_per_organisation = make.Organisation(), 1
+    make.delegate(make.ticket(make.Event()), organisation=company)
+    browser.sign_in(make.colleague(company))
+    assert browser.get("events.event", slug="fair").select("main a[href*='/fair/register']")
+    make.delegate(ticket, organisation=company)
+    assert not browser.get("events.event", slug="fair").select("main a[href*='/fair/register']")
 
 
 def test_a_ticket_that_is_taken_off_offer_says_so(browser, ticket):

@@ -3,7 +3,7 @@
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from sqlalchemy import func, select
+from sqlalchemy import func, select, update
 
 from portal.core.wording import Sentence
 from portal.members.privacy.retention.batches import clear_batch
@@ -345,3 +345,16 @@ def test_letters_that_are_always_refused_hold_up_no_other(postbox, post, work, a
     post("kari")
     work(later, later + timedelta(minutes=4), every=timedelta(minutes=1))
     assert postbox.subjects == ["kari"]
+
+
+def test_the_end_of_an_outage_hurries_only_letters_that_wait_for_another_try(app, session, at):
+    at(NOON)
+    later = NOON + timedelta(hours=1)
+    with app.app_context(), transaction():
+        for key, name in (("tried", mail.SEND), ("planned", mail.SEND), ("other", "mail.probe")):
+            jobs.enqueue(name, {}, key=key, run_at=later)
+    session.execute(update(Job).where(Job.key != "planned").values(tries=1))
+    session.commit()
+    with app.app_context(), transaction():
+        mail.end_outage(now=NOON)
+    assert session.scalars(select(Job.key).where(Job.run_at == NOON)).all() == ["tried"]

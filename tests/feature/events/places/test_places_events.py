@@ -9,7 +9,14 @@ from sqlalchemy import func, select
 
 from portal.core import clock
 from portal.core.errors import Clash, Mistake, NotAllowed, Refused
-from portal.events.service import delegates, events as service, messages, ticket_changes, tickets
+from portal.events.service import (
+    delegates,
+    events as service,
+    messages,
+    notifications,
+    ticket_changes,
+    tickets,
+)
 from portal.events.service.duplicates import duplicate_event
 from portal.events.service.events import EventTerms, Relocation
 from portal.events.service.tickets import QuotaTerms, TicketTerms
@@ -143,6 +150,20 @@ def test_an_event_that_moves_tells_everybody_once_and_calendars_too(
     assert actions.states(own, ola) == ["confirmed", "confirmed"]
     with pytest.raises(Refused, match="Time, town and address are the same"):
         actions(service.move_event, event, to, reason="", version=event.version, by=staff)
+
+
+def test_a_move_reaches_more_people_than_are_told_at_once(
+    actions, app, make, event, ticket, staff, session, monkeypatch
+):
+    monkeypatch.setattr(notifications, "AT_ONCE", 1)
+    company = make.Organisation()
+    bosses = [make.colleague(company) for _ in range(2)]
+    places = [make.delegate(ticket, organisation=company, registered_by=boss) for boss in bosses]
+    to = moved(event, place="Voss")
+    actions(service.move_event, event, to, reason="Strike", version=event.version, by=staff)
+    work(app, session)
+    for reader in (*places, *bosses):
+        assert actions.letters_to(reader.email) == [f"“{event.title_en}” has moved"]
 
 
 def test_no_event_is_moved_into_the_past_but_one_that_has_begun_may_end_later(

@@ -69,6 +69,34 @@ def test_of_an_offer_people_are_reminded_once(app, session, actions, waiting, at
     assert actions.letters_to(coordinator.email)[-1].startswith("Answer by")
 
 
+def test_each_offer_is_reminded_of_by_its_own_time(app, session, actions, make, event, at):
+    ticket, now = make.ticket(event, 3), clock.now()
+    ola, liv = (make.delegate(ticket, "offered") for _ in range(2))
+    per = make.delegate(ticket, "waitlisted")
+    liv.offer_expires_at = now + timedelta(hours=30)
+    sweep(app, jobs.send_reminders, session)
+    at(now + timedelta(hours=7))
+    sweep(app, jobs.offer_free_places, session)
+    sweep(app, jobs.send_reminders, session)
+    reminders = [
+        sum(subject.startswith("Answer by") for subject in actions.letters_to(each.email))
+        for each in (ola, liv, per)
+    ]
+    assert (reminders, actions.states(per)) == ([1, 1, 0], ["offered"])
+
+
+def test_a_reminder_of_one_event_keeps_nobody_from_theirs(app, session, actions, make, at):
+    now, places = clock.now(), []
+    for day in (30, 31):
+        starts_at = now + timedelta(days=day)
+        event = make.Event(starts_at=starts_at, ends_at=starts_at + timedelta(days=1))
+        places.append(make.delegate(make.ticket(event)))
+    for day in (27, 28):
+        at(now + timedelta(days=day, hours=1))
+        sweep(app, jobs.send_reminders, session)
+    assert [len(actions.letters_to(place.email)) for place in places] == [1, 1]
+
+
 def test_nobody_is_reminded_on_the_heels_of_a_short_offer(
     app, session, actions, make, company, coordinator, at
 ):

@@ -173,7 +173,10 @@ def test_an_event_for_gold_members_is_for_gold_members(actions, make, coordinato
 def test_a_ticket_for_members_needs_a_membership_that_day(
     actions, make, event, ticket, company, coordinator, staff
 ):
-    theirs = make.ticket(event, 9, members_only=True)
+    theirs, today = make.ticket(event, 9, members_only=True), clock.now().date()
+    membership = make.Membership(organisation=company)
+    lapsed = {"from_on": today - timedelta(days=900), "to_on": today - timedelta(days=500)}
+    make.MembershipPeriod(membership=membership, **lapsed)
     with pytest.raises(Mistake, match="only for members") as refused:
         actions.register(
             [ticket, theirs], "Ola Vik", "Liv Dal", by=coordinator, organisation=company
@@ -183,7 +186,7 @@ def test_a_ticket_for_members_needs_a_membership_that_day(
     with pytest.raises(Mistake, match="only for members"):
         actions(ticket_changes.change_ticket, ola, theirs.id, by=coordinator)
     actions.register(theirs, "Per Moe", by=staff, organisation=company)
-    make.MembershipPeriod(membership=make.Membership(organisation=company))
+    make.MembershipPeriod(membership=membership)
     actions.register(theirs, "Liv Dal", by=coordinator, organisation=company)
 
 

@@ -104,3 +104,12 @@ def test_half_a_session_is_in_no_list(browser, another_browser, with_app, sessio
     another_browser.sign_in(one.person, now=NOON)
     page = another_browser.get("members.security")
     assert len(page.select("main ul.rows li")) == 2
+
+
+def test_half_a_session_ends_when_all_other_sessions_are_ended(browser, another_browser, with_app):
+    one = with_app()
+    enter(browser, one.person)
+    another_browser.sign_in(one.person, now=NOON)
+    another_browser.send("members.end_other_sessions")
+    browser.get("members.account", expect=401)
+    assert browser.response.location == "/sign-in?next=/account"
