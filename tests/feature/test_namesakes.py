@@ -7,6 +7,7 @@ from sqlalchemy import select
 
 from portal.models import AidEntry, InitiativePartner, Participation, ReviewerTie
 from portal.news.forms.publication import find_organisations
+from tests.feature.governance.merges import merge_organisations
 
 
 @pytest.fixture(autouse=True)
@@ -163,3 +164,11 @@ def test_events_of_one_title_show_their_days(browser, make):
     page = browser.get("initiatives.stories", slug=make.Initiative().slug)
     offered = texts(page, "label[for^=events-]")
     assert offered == ["Breakfast, 1 April 2025", "Breakfast, 8 April 2025"]
+
+
+def test_a_duplicate_that_was_merged_makes_no_name_ambiguous(app, browser, session, make):
+    kept, duplicate = (make.Organisation(display_name="Varde", slug=slug) for slug in "ab")
+    merge_organisations(app, session, make, kept, duplicate)
+    typed = {"organisation": "Varde", "reason": "So."}
+    browser.fill("programmes.admit", typed, id=make.Cohort().id)
+    assert session.scalars(select(Participation)).one().organisation == kept

@@ -98,3 +98,12 @@ def test_a_guest_of_a_company_is_not_told_how_much_room_it_has(app, browser, mak
     assert all("Write to us" in page.text for page in pages)
     browser.sign_in(make.colleague(firm))
     assert "50,000" in browser.send("events.accept", id=place.id, expect=409).text
+
+
+def test_aid_is_added_to_an_unused_ticket_whoever_holds_another(browser, make, firm, stand):
+    make.delegate(stand, organisation=firm)
+    dinner = make.ticket(stand.event, 9)
+    browser.sign_in(make.staff("events"))
+    aid = {"aid_ore": "500", "aid_basis": stand.aid_scheme.key}
+    browser.fill("events.edit_ticket", aid, id=dinner.id)
+    assert dinner.aid_ore == 500_00

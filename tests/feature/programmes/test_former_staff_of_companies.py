@@ -45,6 +45,7 @@ def test_who_left_reads_no_later_purchase_reference(
     browser.sign_in(anna)
     browser.send("events.withdraw", id=own.id)
     remove(browser, session, anna, company, by=founder)
+    make.Affiliation(person=anna)  # her new employer
     browser.fill("events.correct", {"purchase_reference": "PO-LATER"}, id=other.id)
     assert other.registration.purchase_reference == "PO-LATER"
     browser.sign_in(anna)
