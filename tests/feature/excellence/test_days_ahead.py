@@ -39,10 +39,12 @@ def test_a_file_that_ran_out_is_not_renewed_by_a_link(browser, session, indicato
     file = (BytesIO(b"%PDF-1.4 budget of 2025"), "budget.pdf")
     old = {"title": "Budget 2025", "file": file, "due_on": "2025-12-31"}
     browser.fill("label.add_document", old, id=indicator.id)
+    assert "Shown by documents" not in browser.get("label.index").text
     new = {"title": "Budget 2026", "url": "https://own.example/2026", "due_on": "2026-12-31"}
     id = session.scalar(select(EvidenceDocument.id))
     assert "Choose the new file" in browser.fill("label.document", new, id=id, expect=422).text
     browser.fill("label.document", new | {"file": (BytesIO(b"%PDF-1.4 2026"), "new.pdf")}, id=id)
+    assert "Shown by documents" in browser.get("label.index").text
 
 
 @pytest.mark.parametrize("last_on", ["", "2027-12-31"])

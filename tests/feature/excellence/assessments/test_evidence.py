@@ -58,7 +58,9 @@ def test_what_is_frozen_stays_whatever_changes_later(browser, session, ready):
 
 def test_results_by_year_count_what_has_happened(make, session, app, at):
     at(datetime(2026, 6, 10, 12, tzinfo=UTC))  # the days before are of the same year
-    make.Event(starts_at=days(-2), ends_at=days(-1))
+    fair = make.Event(starts_at=days(-2), ends_at=days(-1))
+    make.delegate(make.ticket(fair, 9), "waitlisted", organisation=make.Organisation())
+    make.Event(past=True, draft=True)
     make.Event(starts_at=days(2), ends_at=days(3))
     late = make.Membership()  # in its days of grace
     make.MembershipPeriod(membership=late, from_on=days(-365).date(), to_on=days(-2).date())
@@ -114,6 +116,29 @@ def test_an_initiative_without_a_contract_counts_in_the_years_in_which_it_ran(ma
     session.commit()
     with app.test_request_context():
         assert results_by_year(date(2026, 6, 1))["rows"] == [["initiatives", [1, 1, 1, 0, 1]]]
+
+
+def test_an_initiative_that_ended_takes_no_year_from_the_others(at, browser, make, session, app):
+    ended, running, by_contract = (make.Initiative(state="draft") for _each in range(3))
+    make.InitiativeContract(
+        partner__initiative=by_contract, starts_on=date(2025, 1, 1), ends_on=date(2027, 1, 1)
+    )
+    staff, partner = make.staff("programmes"), {"name": "Berlin Cluster", "role": "content"}
+    for year, centre, button in (
+        (2023, running, "Publish"),
+        (2023, ended, "Publish"),
+        (2024, ended, "End it"),
+        (2026, by_contract, "Publish"),
+    ):
+        at(now := datetime(year, 5, 1, tzinfo=UTC))
+        browser.sign_in(staff, now=now)
+        browser.press("initiatives.manage", button, slug=centre.slug)
+        if year == 2024:  # what else happens to an initiative does not end it
+            for other in (running, by_contract):
+                browser.fill("initiatives.add_partner", partner, slug=other.slug)
+    session.commit()
+    with app.test_request_context():
+        assert results_by_year(date(2026, 6, 1))["rows"] == [["initiatives", [2, 2, 2, 2]]]
 
 
 def test_minimums_that_nobody_entered_are_named_before_and_forbid_nothing(
@@ -344,6 +369,11 @@ def test_the_office_is_reminded_once_three_weeks_before(app, browser, session, r
     session.commit()
     assert letters(now + timedelta(days=70)) == 2
     assert letters(now + timedelta(days=85)) == 3
+    later = {"first": f"{days(150):%Y-%m-%d}", "last": f"{days(151):%Y-%m-%d}"}
+    browser.fill("assessments.visit", later, id=ready.id)
+    browser.send("assessments.give_up", {"reason": "Too early"}, id=ready.id)
+    session.commit()
+    assert letters(now + timedelta(days=140)) == 3
 
 
 def test_files_that_are_frozen_are_not_for_others(app, browser, session, make, ready):

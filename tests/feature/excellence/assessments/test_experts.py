@@ -202,6 +202,23 @@ def test_an_expert_gets_no_answer_once_the_assessment_is_given_up(
     assert "does not take place" in letter.subject
 
 
+@pytest.mark.parametrize("ended_by", ["answer", "giving up", "end of the visit"])
+def test_a_question_is_on_the_desk_while_an_expert_waits_for_its_answer(
+    at, browser, make, office, expert, frozen, ended_by
+):
+    question = make.ExpertQuestion(expert=expert)
+    line = f"a[href$='/asked/{question.id}']"
+    assert browser.get("site.desk").select(line)
+    if ended_by == "answer":
+        browser.fill("assessments.answer", {"answer": "All of them."}, id=question.id)
+    elif ended_by == "giving up":
+        browser.send("assessments.give_up", {"reason": "Too early"}, id=frozen.id)
+    else:
+        at(frozen.visit_ends_at)
+        browser.sign_in(office, now=frozen.visit_ends_at)
+    assert not browser.get("site.desk").select(line)
+
+
 def test_many_tasks_hide_no_question_of_an_expert(browser, make, office, expert, frozen):
     for _number in range(30):
         make.AssessmentTask(assessment=frozen, owner=office, due_on=days(60).date())
@@ -337,3 +354,14 @@ def test_a_saved_score_leads_to_the_next_question(browser, make, indicators):
     browser.sign_in(make.AssessmentExpert(assessment=assessment).person)
     browser.fill("assessments.pack_question", {"points": "3"}, id=assessment.id, position=1)
     assert browser.response.location.endswith("/evidence/2")
+
+
+def test_an_expert_who_comes_again_leaves_the_scores_of_last_time(browser, session, make, frozen):
+    last_time = make.FrozenAssessment(
+        state="passed", created_at=days(-800), visit_starts_at=days(-702), visit_ends_at=days(-700)
+    )
+    ana = make.AssessmentExpert(assessment=last_time).person
+    again = make.AssessmentExpert(assessment=frozen, person=ana)
+    browser.sign_in(ana)
+    browser.fill("assessments.pack_question", {"points": "3"}, id=frozen.id, position=1)
+    assert session.scalars(select(ExpertScore)).one().expert == again

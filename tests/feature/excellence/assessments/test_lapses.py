@@ -26,3 +26,15 @@ def test_a_visit_that_is_over_without_frozen_evidence_says_what_to_do(
     begun = make.Assessment(indicator_set=indicators[0].indicator_set, **visit)
     browser.get("assessments.result", id=begun.id, expect=302)
     assert "was not frozen before the visit" in browser.get("assessments.index").text
+
+
+def test_a_certificate_that_was_never_entered_is_asked_for_until_the_next_round(
+    browser, make, indicators, office
+):
+    make.FrozenAssessment(
+        indicator_set=indicators[0].indicator_set, state=AssessmentState.PASSED,
+        created_at=days(-800), visit_starts_at=days(-702), visit_ends_at=days(-700),
+    )  # fmt: skip
+    assert "Enter the certificate of the label" in browser.get("site.desk").text
+    browser.press("assessments.index", "Begin to get ready")
+    assert "Enter the certificate of the label" not in browser.get("site.desk").text

@@ -78,6 +78,11 @@ def test_a_forgotten_minimum_that_a_colleague_ticked_is_shown(browser, office, i
 def test_a_minimum_that_the_frozen_evidence_misses_is_ticked_beforehand(
     browser, make, office, indicators, visited
 ):
+    last_time = make.FrozenAssessment(
+        state="failed", created_at=days(-400), visit_starts_at=days(-302), visit_ends_at=days(-300)
+    )
+    missed_then = [{"id": str(indicators[1].id), "value": 10_00}]
+    make.AssessmentPack(assessment=last_time, content={"questions": missed_then})
     frozen = []
     for indicator, value in zip(indicators[:3], (50_00, 80_00, None), strict=True):
         indicator.minimum = 75_00
@@ -306,3 +311,17 @@ def test_an_aim_of_our_own_that_is_missed_fails_nothing(browser, make, office, i
     make.AssessmentPack(assessment=visited, content={"questions": frozen})
     browser.fill("assessments.result", report(100), id=visited.id)
     assert visited.state is AssessmentState.PASSED
+
+
+def test_an_earlier_round_that_was_given_up_hides_no_scores_of_the_next(
+    browser, make, office, indicators, at
+):
+    chosen, later = indicators[0].indicator_set, days(15)
+    earlier = make.Assessment(indicator_set=chosen)
+    browser.fill("assessments.give_up", {"reason": "Too early."}, id=earlier.id)
+    visited = make.FrozenAssessment(indicator_set=chosen)
+    make.ExpertScore(expert__assessment=visited, indicator=indicators[0], comment="Too thin.")
+    at(later)
+    browser.sign_in(office, now=later)
+    browser.fill("assessments.give_up", {"reason": "No report will come."}, id=visited.id)
+    assert "Too thin." in browser.get("assessments.assessment", id=visited.id).text

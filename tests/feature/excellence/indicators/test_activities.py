@@ -80,6 +80,12 @@ def test_a_success_story_is_one_that_an_editor_ticked(read, make, browser, sessi
     browser.sign_in(make.staff("editor"))
     browser.fill("news.edit_details", {"success": "y"}, id=article.id)
     assert read("success_stories")[0] == 3
+    browser.fill("news.edit_text", {"title": "They sell in Rome"}, id=article.id)
+    make.story(title="Scheduled", success=True, published_at=NOW + timedelta(days=1))
+    assert read("success_stories") == (
+        3,
+        ["They sell in Berlin", "After 10 days", "After 700 days"],
+    )
 
 
 def test_of_a_cancelled_cohort_only_sessions_count_that_somebody_came_to(make, read):

@@ -197,18 +197,23 @@ def test_members_work_together_in_initiatives_and_groups(read, make, member):
     person = make.Person()
     make.Affiliation(person=person, organisation=fjord)
     group = make.Body(kind=BodyKind.WORKING_GROUP)
-    make.BodySeat(body=group, person=person, organisation=fjord)
+    seat = make.BodySeat(body=group, person=person, organisation=fjord)
     held(make, group, 366)
     assert read("members_cooperating") == (33.33, ["Nordlys"])
     held(make, group, 30)
     assert read("members_cooperating") == (66.67, ["Fjord", "Nordlys"])
     partner.left_on = TODAY
     assert read("members_cooperating") == (33.33, ["Fjord"])
+    seat.ends_at = NOW
+    assert read("members_cooperating") == (0, [])
 
 
 def test_partners_in_innovation_are_no_companies_of_ours(read, make):
     centre = make.Initiative()
     make.InitiativePartner(created_at=NOW, initiative=centre)
+    by_name = {"created_at": NOW, "organisation": None}
+    make.InitiativePartner(initiative=centre, name="Left", left_on=TODAY, **by_name)
+    make.InitiativePartner(initiative__state="ended", name="Of old", **by_name)
     assert read("innovation_partners") == (0, [])
     college = make.Organisation(display_name="College", kind=OrganisationKind.RESEARCH)
     make.InitiativePartner(created_at=NOW, initiative=centre, organisation=college)

@@ -168,7 +168,8 @@ def test_training_is_counted_for_each_full_post(read, desk, session, office, mak
     desk.fill("label.add_training", course | {"days": "1,5"}, id=post.id)
     assert read("training_days") == (3, ["Course"])
     desk.fill("label.add_training", course | {"days": "0.3"}, id=post.id, expect=422)
-    for title, day in (("A year ago", "2025-05-11"), ("Conference", "2025-05-12")):
+    held = {"A year ago": "2025-05-11", "Conference": "2025-05-12", "Tomorrow": "2026-05-12"}
+    for title, day in held.items():
         desk.fill("label.add_training", {"title": title, "held_on": day, "days": "2"}, id=post.id)
     assert read("training_days") == (7, ["Course", "Conference"])  # 3.5 days on half a post
     post.percent = 100
@@ -239,6 +240,7 @@ def test_half_posts_that_follow_one_another_leave_room_for_another_half(desk, of
     beside = post | {"from_on": "2024-01-01", "last_on": ""}
     desk.fill("label.add_post", beside | {"percent": "60"}, expect=422)
     desk.fill("label.add_post", beside)
+    desk.fill("label.add_post", beside | {"from_on": "2023-01-01", "last_on": "2024-12-31"})
 
 
 def test_a_link_is_taken_as_long_as_a_store_of_documents_makes_it(desk, make, session):

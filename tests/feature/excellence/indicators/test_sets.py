@@ -204,6 +204,7 @@ def test_without_minimum_or_aim_only_what_has_to_be_there_is_reached(make):
 
 def test_minimums_stay_once_the_cluster_was_assessed_by_them(app, session, browser, make):
     indicator = make.Indicator(unit="percent", minimum=50_00)
+    make.Assessment(indicator_set=indicator.indicator_set, state="given_up", reason="Too early")
     session.commit()
     browser.sign_in(make.staff("membership"))
     browser.fill("label.edit_indicator", {"minimum": "60", "aim": "70"}, id=indicator.id)
