@@ -104,11 +104,14 @@ def test_only_the_ticked_kinds_of_membership_may_ask(browser, make, session, mem
 
 
 def test_a_benefit_is_not_promised_to_a_member_who_lacks_it(browser, make, item, member):
-    make.Benefit(tier=make.MembershipTier(), key="room", label_en="A room")
+    make.Benefit(tier=make.MembershipTier(), key="story", label_en="A story")
+    room = make.Benefit(tier=make.MembershipTier(), key="room", label_en="A room")
     item.benefit_key = "room"
     browser.sign_in(make.Affiliation(organisation=member[0]).person)
     page = browser.get("initiatives.item", id=item.id)
     assert "“A room” only if your membership includes that" in page.text
+    room.withdrawn_on = NOW.date()
+    assert "It counts as" not in browser.get("initiatives.item", id=item.id).text
 
 
 def test_an_initiative_with_closed_offers_alone_heads_no_empty_list(browser, expert, item):

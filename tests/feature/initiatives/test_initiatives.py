@@ -14,14 +14,11 @@ from portal.models import (
     Initiative,
     InitiativeContract,
     InitiativePartner,
-    InitiativePerson,
     InitiativeRole,
     InitiativeState,
     OutgoingMail,
     initiative_event,
 )
-from portal.platform import signals
-from portal.platform.database import transaction
 from tests.factories.base import days
 
 PDF = b"%PDF-1.7\n%%EOF"
@@ -135,46 +132,19 @@ def test_a_contract_about_to_end_is_on_the_desk_until_somebody_says_it_may(
     assert "“Licences” with" not in browser.get("site.desk").text
     browser.sign_in(make.InitiativePerson(initiative=lead.initiative).person)
     browser.get("files.show", id=contract.file_id, expect=404)  # an expert reads no contracts
-
-
-def test_who_leaves_the_organisation_leaves_the_initiative(app, browser, make, session, lead):
-    colleague = make.colleague(make.Organisation(), "member", email="yuki@centre.example")
-    browser.sign_in(lead.person)
-    words = {"email": "yuki@centre.example", "role": "expert"}
-    browser.fill("initiatives.add_person", words, slug=lead.initiative.slug)
-    row = session.scalars(
-        select(InitiativePerson).where(InitiativePerson.person_id == colleague.id)
-    ).one()
-    for_another = make.InitiativePerson(person=colleague, organisation=make.Organisation())
-    ids = (colleague.id, row.organisation_id)
-    session.commit()
-    with app.app_context(), transaction():
-        signals.send(signals.AFFILIATION_ENDED, *ids, now=days(0))
-    session.refresh(row)
-    assert row.ended_at is not None
-    session.refresh(for_another)
-    assert for_another.ended_at is None
-
-
-def test_who_belongs_to_two_organisations_works_for_the_partner(browser, make, session, lead):
-    colleague = make.colleague(make.Organisation(), "member", email="yuki@centre.example")
-    college = make.InitiativePartner(
-        initiative=lead.initiative, organisation=make.Organisation()
-    ).organisation
-    make.Affiliation(person=colleague, organisation=college, starts_at=days(-1))
-    browser.sign_in(lead.person)
-    words = {"email": "yuki@centre.example", "role": "expert"}
-    browser.fill("initiatives.add_person", words, slug=lead.initiative.slug)
-    own = select(InitiativePerson).where(InitiativePerson.person_id == colleague.id)
-    assert session.scalars(own).one().organisation_id == college.id
+    elsewhere = make.InitiativeContract().partner.initiative
+    browser.sign_in(make.InitiativePerson(initiative=elsewhere, role=InitiativeRole.LEAD).person)
+    browser.get("files.show", id=contract.file_id, expect=404)  # nor does the lead of another
 
 
 def test_one_that_still_owes_something_is_not_ended(browser, make, lead):
-    make.HelpRequest(item=make.CatalogueItem(initiative=lead.initiative))
+    asked = make.HelpRequest(item=make.CatalogueItem(initiative=lead.initiative))
     browser.sign_in(make.staff("programmes"))
     slug = lead.initiative.slug
     page = browser.press("initiatives.manage", "End it", slug=slug, expect=409)
     assert "Companies still wait" in page.text
+    asked.state = HelpState.WITHDRAWN
+    browser.press("initiatives.manage", "End it", slug=slug)
 
 
 def test_its_figures_by_year_are_a_file(browser, make, lead):

@@ -39,10 +39,12 @@ def test_more_aid_than_the_company_read_of_is_taken_first(
     ask(browser, make, member, item)
     request, other = only(session), make.HelpRequest(declared=True)
     questioned = make.HelpRequest(item=item, state=HelpState.QUESTIONED, declared=True)
+    promised = make.HelpRequest(item=item, state=HelpState.OFFERED, declared=True)
     browser.sign_in(expert.person, now=NOW)
     browser.fill("initiatives.edit_item", {"worth_ore": worth}, id=item.id)
     answer(browser, request, expert.person)
     assert other.declared
+    assert promised.declared
     assert questioned.declared == (state == "agreed")
     assert request.state is HelpState(state)
     assert (session.scalar(select(AidEntry)) is None) == (state == "offered")
@@ -185,6 +187,7 @@ def test_who_answers_what_was_called_off_reads_who_did_that(
     browser.sign_in(colleague, now=NOW)
     browser.fill("initiatives.call_off", {"reason": "The lab is closed."}, id=request.id)
     browser.sign_in(expert.person, now=NOW)
+    answer(browser, make.HelpRequest(item=item, organisation=member[0]), expert.person)
     browser.get("initiatives.answer", id=request.id, expect=302)
     page = browser.open("GET", browser.response.location)
     assert f"{colleague.name} has answered this already" in page.main.text

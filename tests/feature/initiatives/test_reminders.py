@@ -6,7 +6,14 @@ import pytest
 from sqlalchemy import delete, select
 
 from portal.initiatives.jobs import send_reminders
-from portal.models import HelpState, InitiativeRole, OutgoingMail
+from portal.models import (
+    Delivery,
+    EmailAddress,
+    HelpState,
+    InitiativeRole,
+    OutgoingMail,
+    PersonState,
+)
 
 NOW = datetime(2026, 4, 30, 10, tzinfo=UTC)
 TODAY = NOW.date()
@@ -90,6 +97,7 @@ def test_the_office_owes_an_answer_about_its_own_offers(written, make):
 def test_who_looks_after_an_initiative_hears_once_that_a_contract_ends(written, make, lead):
     make.InitiativePerson(initiative=lead.initiative, role=InitiativeRole.EXPERT)
     make.InitiativePerson(initiative=lead.initiative, role=InitiativeRole.LEAD, ended_at=NOW)
+    make.InitiativePerson(role=InitiativeRole.LEAD)  # of another initiative
     partner = make.InitiativePartner(
         initiative=lead.initiative, organisation=None, name="Berlin Cluster"
     )
@@ -158,3 +166,20 @@ def test_a_contract_that_is_entered_after_its_end_is_on_no_desk(browser, make, a
     at(NOW + DAY)
     browser.sign_in(lead.person)
     assert ("Berlin" in browser.get("site.desk").text) is (last == TODAY)
+
+
+@pytest.mark.parametrize("is_blocked", [True, False])
+def test_the_programme_team_hears_of_each_contract_where_no_letter_reaches_the_lead(
+    written, make, session, lead, is_blocked
+):
+    team = make.staff("programmes")
+    if is_blocked:
+        lead.person.state = PersonState.BLOCKED
+    else:
+        address = session.scalars(select(EmailAddress).filter_by(person_id=lead.person_id)).one()
+        address.delivery, address.unreachable_since = Delivery.UNREACHABLE, NOW
+    for _each in range(2):
+        make.InitiativeContract(
+            partner__initiative=lead.initiative, starts_on=date(2026, 1, 1), ends_on=TODAY + 9 * DAY
+        )
+    assert [to for to, _subject in written()] == [team.email] * 2

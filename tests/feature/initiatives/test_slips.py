@@ -1,5 +1,7 @@
 """Something is noted wrongly, or a colleague changes their mind: who has to know is told."""
 
+from datetime import date
+
 import pytest
 from sqlalchemy import select
 
@@ -137,3 +139,38 @@ def test_who_gives_up_the_lead_lands_on_a_page_that_is_still_theirs(browser, mak
     browser.fill("initiatives.change_person", {"role": "expert"}, id=expert.id)
     assert "Saved." in browser.open("GET", browser.response.location).text
     browser.get("initiatives.change_person", id=expert.id, expect=403)
+
+
+def test_the_same_number_is_asked_for_anew_in_other_words_by_a_colleague_or_for_another_company(
+    browser, make, session, member, item
+):
+    company, tier = member
+    sister = make.MembershipPeriod(tier=tier, from_on=NOW.date(), to_on=date(2027, 1, 1))
+    kari, ola = (make.colleague(company, "administrator") for _each in range(2))
+    make.Affiliation(person=ola, organisation=sister.membership.organisation)
+    for person, organisation_id, wish in (
+        (kari, company.id, "Sort our pictures."),
+        (kari, company.id, "Sort our films."),
+        (ola, company.id, "Sort our films."),
+        (ola, sister.membership.organisation_id, "Sort our films."),
+    ):
+        browser.sign_in(person, now=NOW)
+        sent = {"organisation_id": str(organisation_id), "wish": wish, "quantity": "2"}
+        browser.fill("initiatives.ask", sent, id=item.id)
+    assert len(session.scalars(select(HelpRequest)).all()) == 4
+
+
+def test_a_company_that_takes_an_offer_has_not_answered_its_own_request(
+    browser, make, member, item, expert
+):
+    kari = make.colleague(member[0], "administrator")
+    item.price_ore, item.vat_code = 500_00, "standard"
+    asked = make.HelpRequest(
+        item=item, organisation=member[0], asked_by=kari, price_ore=500_00, vat_code="standard"
+    )
+    answer(browser, asked, expert.person)
+    browser.sign_in(kari, now=NOW)
+    browser.press("initiatives.help_request", "Take it", id=asked.id)
+    browser.sign_in(expert.person, now=NOW)
+    browser.get("initiatives.answer", id=asked.id, expect=302)
+    assert "You have answered this already" in browser.open("GET", browser.response.location).text

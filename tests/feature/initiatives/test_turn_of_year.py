@@ -13,6 +13,8 @@ def test_a_refused_correction_names_the_year_that_is_used_up(browser, make, item
     sent = {"quantity": "3", "was_all": "y", "delivered_on": "2026-12-15"}
     browser.fill("initiatives.deliver", sent, id=request.id)
     make.HelpRequest(quantity=15, agreed=15, **agreed)
+    make.HelpRequest(item=item, state="agreed", agreed=4, agreed_on=date(2027, 1, 1))
+    make.HelpRequest(quantity=2, agreed=2, **agreed | {"state": "withdrawn"})
     page = browser.fill("initiatives.correct", {"quantity": "6"}, id=request.id, expect=422)
     assert "left for 2026, when it was agreed: only 5." in page.select_one("#quantity-error").text
     browser.fill("initiatives.correct", {"quantity": "5"}, id=request.id)
