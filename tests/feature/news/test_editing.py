@@ -292,13 +292,14 @@ def test_the_list_shows_what_stands_where(desk, make):
     make.article(title="A draft")
     make.story(title="Out", published_at=NOON - timedelta(days=1))
     make.story(title="Later", published_at=NOON + timedelta(days=1), language="nb")
+    make.story(title="Gone", published_at=NOON - timedelta(days=2), state="archived")
     shown = {
-        "": {"A draft", "Out", "Later"},
+        "": {"A draft", "Out", "Later", "Gone"},
         "draft": {"A draft"},
         "published": {"Out"},
         "scheduled": {"Later"},
-        "archived": set(),
-        "nonsense": {"A draft", "Out", "Later"},
+        "archived": {"Gone"},
+        "nonsense": {"A draft", "Out", "Later", "Gone"},
     }
     for phase, titles in shown.items():
         page = desk.get("news.manage", phase=phase)

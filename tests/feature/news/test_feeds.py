@@ -11,6 +11,7 @@ from sqlalchemy import select, update
 from portal.models import Affiliation, Audience, MergeRecord
 from portal.platform import tokens
 from tests.factories.members import LONG_AGO
+from tests.feature.governance.merges import merge_organisations
 
 NOON = datetime(2026, 3, 10, 12, tzinfo=UTC)
 KINDS = ("rss", "atom", "json")
@@ -302,3 +303,16 @@ def test_stories_that_a_merge_brings_reach_who_asks_by_date(get, at, browser, ma
     again = get("/news/members/fjord-media/feed.json", If_Modified_Since=since)
     assert again.status_code == 200
     assert "A film" in again.text
+
+
+@pytest.mark.usefixtures("noon")
+def test_a_merge_that_brings_no_public_story_leaves_no_trace_in_the_headers(
+    app, get, at, make, session, member, ferry
+):
+    make.Organisation(merged_into_id=member.id)
+    kept, film = make.Organisation(), make.Organisation()
+    make.story(audience=Audience.MEMBERS, organisations=[film], changed_at=None)
+    before = get("/news/feed.atom").headers["Last-Modified"]
+    at(NOON + timedelta(hours=1))
+    merge_organisations(app, session, make, kept, film)
+    assert get("/news/feed.atom").headers["Last-Modified"] == before

@@ -141,6 +141,16 @@ def test_of_a_story_that_was_out_it_is_never_said_that_it_was_not(theirs, sessio
     assert subjects(session)[-1] == "Your news is published: “We won a prize”"
 
 
+def test_a_proposer_hears_that_it_is_put_away_though_another_article_was_before(
+    theirs, make, session, proposal
+):
+    theirs.press("news.article", "Take it up", id=proposal.id)
+    theirs.fill("news.archive", id=make.article().id)
+    assert "Fjord Media proposed it, and waits" in theirs.get("site.desk").text
+    theirs.fill("news.archive", id=proposal.id)
+    assert subjects(session)[-1] == "Your news is not published: “We won a prize”"
+
+
 def test_who_was_named_a_day_after_the_archive_hears_that_it_is_put_away_again(
     theirs, session, proposal
 ):
@@ -208,6 +218,8 @@ def test_who_may_see_and_change_a_proposal(another_browser, make, member, propos
 
 def test_only_members_propose(browser, make, session):
     company = make.Organisation()
+    former = make.Membership(organisation=company)
+    make.MembershipPeriod(membership=former, from_on=days(-800).date(), to_on=days(-435).date())
     browser.sign_in(make.colleague(company))
     page = browser.get("news.propose")
     assert ("Only members propose news" in page.text, page.select("main form")) == (True, [])
