@@ -78,3 +78,21 @@ def test_a_voter_is_merged_only_after_the_count(app, session, make, against, cou
 def test_an_answer_outlasts_the_merge_of_its_company(app, session, make, against, count):
     merge_organisations(app, session, make, make.Organisation(), against.organisation)
     assert count() == "rejected"
+
+
+def test_a_later_proposal_names_those_who_were_counted_for_it(
+    app, at, browser, session, make, board, kari, elect, count
+):
+    count()
+    eva, later = elect("Eva Moe").person, make.WrittenProcedure(body=board, closes_at=days(3))
+    for person in (kari, eva):
+        answer(browser, person, later, "yes")
+    close(app, at)
+    browser.sign_in(kari)
+    assert "Eva Moe" in browser.get("governance.procedure", id=later.id).aside.text
+
+
+def test_a_seat_from_after_the_close_is_given_before_the_count(at, browser, make, tied):
+    at(days(3))
+    browser.sign_in(make.staff("membership"))
+    browser.fill("governance.appoint", from_day(make.Person(), -1), slug="styret")

@@ -1,7 +1,7 @@
 """A seat was entered wrongly: it is put right, and the minutes follow."""
 
 import re
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from sqlalchemy import select
@@ -434,3 +434,30 @@ def test_a_new_member_does_not_share_the_vote_of_one_who_stays(
         votes = {f"vote_{each.id.hex}": "no" for each in (seat, latest_seat(session, liv))}
         words = {"outcome": "rejected", "title": "Loan", "text": "We borrow."}
         browser.fill("governance.resolve", words | votes, id=meeting.items[0].id)
+
+
+def test_who_was_there_before_a_merge_stays_so_at_other_meetings_and_beside_others(
+    app, browser, make, session, on
+):
+    merged, other, survivor = make.voting_member(), make.voting_member(), make.Organisation()
+    assembly = make.Body(kind=BodyKind.ASSEMBLY)
+    first, second = meet(make, assembly, 4), meet(make, assembly, 5)
+    on(march(6))
+    tick(browser, first, merged)
+    merge_organisations(app, session, make, survivor, merged)
+    tick(browser, second, survivor)
+    tick(browser, first, other)
+    assert present(browser, first) == "2 of 2"
+
+
+def test_a_membership_that_had_ended_does_not_make_a_merged_member_two(
+    app, browser, make, session, on
+):
+    merged, survivor = make.voting_member(), make.Organisation()
+    make.Membership(organisation=survivor, ends_on=date(2025, 1, 1), end_reason="resigned")
+    meeting = meet(make, make.Body(kind=BodyKind.ASSEMBLY), 5)
+    on(march(6))
+    tick(browser, meeting, merged)
+    merge_organisations(app, session, make, survivor, merged)
+    tick(browser, meeting, survivor)
+    assert present(browser, meeting) == "1 of 1"

@@ -220,8 +220,11 @@ def test_their_copy_of_their_data_says_no_more(browser, app, session, loan, per,
     assert not any(secret in line for line in told for secret in SECRETS)
 
 
-def test_nor_does_it_say_what_they_were_to_see_to(browser, app, loan, per, kari):
+def test_nor_does_it_say_what_they_were_to_see_to(browser, app, make, loan, per, kari):
     resolve(browser, loan, title="A million from the bank", owner_id=str(per.id))
+    make.Recusal(item=loan)
+    make.Recusal(person=per)
+    browser.session.commit()
     assert len(in_copy(app, per, "follow_ups")) == 1
     browser.fill("governance.step_out", {"person_id": str(per.id)}, id=loan.id)
     assert in_copy(app, per, "follow_ups") == []

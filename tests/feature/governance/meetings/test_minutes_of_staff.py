@@ -48,3 +48,13 @@ def test_who_was_not_there_corrects_minutes_and_answers_none(browser, attendance
     assert "Approve the minutes" not in page
     assert "Ask for a correction" not in page
     browser.send("governance.approve_minutes", id=meeting.id, expect=403)
+
+
+def test_the_minutes_go_to_no_blocked_account_and_no_deputy_who_was_not_needed(
+    browser, session, past_meeting, kari, per, eva, elect, mails
+):
+    seat = next(each for each in seats(session, past_meeting) if each.person == per)
+    elect("Liv Aas", deputy_of=seat)
+    eva.state = "blocked"
+    send_minutes(browser, past_meeting, kari)
+    assert [letter.recipient for letter in mails()] == [per.email]

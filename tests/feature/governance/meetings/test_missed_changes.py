@@ -60,11 +60,14 @@ def test_a_deputy_who_represents_a_member_stays_called_to_the_assembly(browser, 
     chair = make.BodySeat(body=body, role=SeatRole.CHAIR)
     representative = make.colleague(make.voting_member())
     make.BodySeat(body=body, person=representative, deputy_of=chair)
+    outsider = make.BodySeat(body=body, deputy_of=chair).person
     call(browser, meeting, chair.person)
     for answer in ("apologies", "coming"):
         browser.send("governance.answer_meeting", id=meeting.id, answer=answer)
-    [letter] = (each for each in mails() if each.recipient == representative.email)
+    sent = mails()
+    [letter] = (each for each in sent if each.recipient == representative.email)
     assert "METHOD:REQUEST" in letter.calendar
+    assert any("METHOD:CANCEL" in each.calendar for each in sent if each.person_id == outsider.id)
 
 
 @pytest.mark.parametrize("change", [{}, {"text": "Other terms."}])
@@ -104,3 +107,16 @@ def test_who_was_blocked_when_the_meeting_moved_is_called_anew(
     with app.app_context():
         jobs.update_deputies()
     assert [(each.recipient, "Room 2" in each.text) for each in mails()] == [(per.email, True)]
+
+
+def test_who_is_blocked_does_not_hear_that_a_meeting_is_theirs_no_more(
+    app, browser, session, meeting, kari, elect, mails
+):
+    seat = elect("Liv Moe")
+    call(browser, meeting, kari)
+    mails()
+    seat.ends_at, seat.person.state = days(0), PersonState.BLOCKED
+    session.commit()
+    with app.app_context():
+        jobs.update_deputies()
+    assert mails() == []

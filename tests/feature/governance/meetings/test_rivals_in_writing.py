@@ -56,6 +56,9 @@ def test_an_answer_counts_when_the_seat_is_handed_back_from_its_first_day(
 
 def test_who_comes_back_later_accepts_the_rules_anew(browser, session, make, elect, accepted):
     per = elect("Per Dahl", starts_at=days(-90), ends_at=days(-30), **accepted)
+    make.WrittenAnswer(procedure__body=per.body, procedure__state="cancelled", seat=per)
+    elsewhere = make.BodySeat(body__rivals=True, person=per.person, ends_at=days(9), **accepted)
+    make.WrittenAnswer(procedure__body=elsewhere.body, seat=elsewhere)
     browser.sign_in(make.staff("membership"))
     browser.fill("governance.appoint", {"email": per.person.email}, slug="styret")
     assert session.scalars(select(BodySeat).filter_by(ends_at=None)).one().rules_id is None

@@ -148,3 +148,21 @@ def test_resolutions_are_found_with_either_apostrophe(browser, make, board, kari
     browser.sign_in(kari)
     found = browser.get("governance.resolutions", q=typed).main.text
     assert ("budget" in found, "accounts" in found) == (True, True)
+
+
+def test_nobody_else_is_let_back_and_into_nothing_else(browser, make, meeting, kari, per, eva):
+    item, other = meeting.items[0], make.AgendaItem(meeting=meeting, position=2)
+    make.Recusal(item=item, person=eva)
+    make.Recusal(item=other, person=per)
+    browser.sign_in(kari)
+    browser.send("governance.let_back", id=item.id, person_id=per.id, expect=404)
+
+
+def test_letting_back_into_a_proposal_takes_no_other_answer_away(browser, make, board, kari, elect):
+    seat, asked = elect("Per Dahl"), make.WrittenProcedure(body=board)
+    make.WrittenAnswer(procedure=asked, seat=seat, choice=WrittenChoice.NO)
+    make.WrittenAnswer(procedure=asked, choice=WrittenChoice.STEPPED_OUT)
+    make.WrittenAnswer(procedure__body=board, seat=seat, choice=WrittenChoice.STEPPED_OUT)
+    browser.sign_in(kari)
+    where = {"id": asked.id, "person_id": seat.person_id}
+    browser.send("governance.let_back_in_writing", expect=404, **where)

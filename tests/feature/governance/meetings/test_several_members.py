@@ -5,6 +5,7 @@ from sqlalchemy import select
 
 from portal.governance.meetings import jobs
 from portal.models import BodyKind, BodyMeetingState, Job, MemberAttendance, Presence, SeatRole
+from portal.platform.jobs import drain
 from tests.factories.base import days
 
 
@@ -90,7 +91,59 @@ def test_minutes_whose_counts_were_never_stored_name_the_members(browser, make, 
     for name, presence in (("Nordlys", Presence.PRESENT), ("Sørvind", Presence.APOLOGIES)):
         firm = make.voting_member(display_name=name)
         make.MemberAttendance(meeting=meeting, organisation=firm, presence=presence)
+    make.MemberAttendance(meeting__body=meeting.body, organisation=firm, presence=Presence.PRESENT)
     browser.sign_in(make.staff("membership"))
     aside = browser.get("governance.minutes", id=meeting.id).aside.text
     assert "1 of 2 present" in aside
     assert ("Nordlys (1)" in aside, "Sørvind" in aside) == (True, False)
+
+
+@pytest.mark.both_databases
+def test_minutes_go_to_those_who_act_for_a_member_that_was_there_and_has_not_answered(
+    app, office, browser, make, meeting, mails
+):
+    meeting.starts_at, meeting.state = days(-1), BodyMeetingState.HELD
+    earlier = make.BodyMeeting(body=meeting.body, starts_at=days(-400), state="approved")
+    there, approves, asks, away = (make.voting_member() for _each in range(4))
+    for firm in (there, approves, asks, away):
+        make.MemberAttendance(meeting=earlier, organisation=firm, presence=Presence.PRESENT)
+        presence = Presence.APOLOGIES if firm is away else Presence.PRESENT
+        make.MemberAttendance(meeting=meeting, organisation=firm, presence=presence)
+    former_chair = make.BodySeat(
+        body=meeting.body, person=make.colleague(there), role=SeatRole.CHAIR, ends_at=days(-300)
+    )
+    make.MeetingAttendance(meeting=earlier, seat=former_chair)
+    chair = make.MeetingAttendance(
+        meeting=meeting, seat__role=SeatRole.CHAIR, seat__person=make.colleague(there)
+    ).seat
+    for role in ({"role": "member"}, {"ends_at": days(-9)}):
+        make.Affiliation(person=make.colleague(away), organisation=there, **role)
+    office.press("governance.meeting", "Send the minutes", id=meeting.id)
+    browser.sign_in(make.colleague(approves))
+    browser.send("governance.approve_minutes", id=meeting.id)
+    browser.sign_in(make.colleague(asks))
+    browser.fill("governance.ask_correction", {"correction": "We were against."}, id=meeting.id)
+    with app.app_context():
+        drain()
+    asked = [each.person_id for each in mails() if each.subject.startswith("Approve the minutes")]
+    assert sorted(asked) == sorted([former_chair.person_id, chair.person_id])
+
+
+@pytest.mark.both_databases
+def test_each_meeting_has_its_own_members_with_their_own_votes(office, make, meeting):
+    meeting.starts_at = days(-0.1)
+    make.MembershipTerms(votes_counted="by_tier")
+    earlier = make.BodyMeeting(body=meeting.body, starts_at=days(-50), state="held")
+    make.AgendaItem(meeting=earlier, minutes_text="All agreed.")
+    alta, nordlys, voss = (
+        make.voting_member(votes=votes, display_name=name)
+        for name, votes in (("Alta", 1), ("Nordlys", 2), ("Voss", 3))
+    )
+    for each, firms in ((earlier, (alta, nordlys)), (meeting, (nordlys, voss))):
+        ticks = {"members": [str(firm.id) for firm in firms]}
+        office.fill("governance.meeting_attendance", ticks, id=each.id)
+        office.press("governance.meeting", "Send the minutes", id=each.id)
+    aside = office.get("governance.minutes", id=meeting.id).aside.text
+    assert ("Nordlys (2), Voss (3)" in aside, "Alta" in aside) == (True, False)
+    office.sign_in(make.colleague(alta))
+    assert "Approve the minutes" not in office.get("governance.minutes", id=meeting.id).main.text

@@ -78,3 +78,16 @@ def test_who_leads_takes_a_paper_from_a_meeting_that_was_held(browser, people, h
 def test_the_paper_of_a_resolved_item_has_no_button(browser, make, held):
     make.Resolution(body=held.body, item_id=held.items[0].id)
     assert "Take away" not in browser.get("governance.meeting", id=held.id).text
+
+
+def test_who_reads_the_papers_of_their_own_body_gets_none_of_another(
+    browser, session, make, paper_id
+):
+    browser.fill("governance.propose_in_writing", proposal(paper=payslip()), slug="styret")
+    seat = make.BodySeat()
+    make.AgendaItem(meeting__body=seat.body)
+    make.WrittenProcedure(body=seat.body)
+    browser.sign_in(seat.person)
+    of_item, of_proposal = session.scalars(select(StoredFile.id))
+    for id in (of_item, of_proposal):
+        browser.get("files.show", id=id, expect=404)
