@@ -168,7 +168,10 @@ def test_a_colleague_stays_deputy_in_another_role(browser, session, cai, ballot)
 def test_a_deputy_hears_the_new_day_of_a_secret_vote(browser, session, make, strime, cai):
     ballot = make.ballot(secret=True, opens_at=days(10), closes_at=days(10.1))
     browser.sign_in(make.colleague(strime))
-    browser.fill("governance.name_deputy", {"colleague": str(cai.id)}, id=ballot.id, slug="strime")
+    dag = make.colleague(strime, "member")
+    for each, deputy in ((ballot, cai), (make.ballot(body=ballot.body), dag)):
+        named = {"colleague": str(deputy.id)}
+        browser.fill("governance.name_deputy", named, id=each.id, slug="strime")
     browser.sign_in(make.staff("membership"))
     browser.press("governance.ballot", "Make it a draft again", id=ballot.id)
     day = days(5)
@@ -178,6 +181,7 @@ def test_a_deputy_hears_the_new_day_of_a_secret_vote(browser, session, make, str
     letters = select(OutgoingMail.text).filter_by(recipient=cai.email).order_by(OutgoingMail.id)
     _first, second = session.scalars(letters)
     assert f"{day.day} {day:%B}" in " ".join(second.split())
+    assert session.query(OutgoingMail).filter_by(person_id=dag.id).count() == 1
 
 
 def test_namesakes_are_told_apart_for_who_names_the_deputy(browser, make, strime, cai, ballot):
@@ -247,7 +251,8 @@ def test_deputies_from_elsewhere_go_when_the_statutes_allow_none(
     browser.get("governance.cast_vote", id=ballot.id, slug=other.slug)
 
 
-def test_they_go_from_a_postponed_vote_too(browser, session, make, ballot, outsider):
+def test_they_go_from_a_postponed_vote_too(browser, session, make, strime, ballot, outsider):
+    make.Affiliation(person=outsider.person, organisation=strime, ends_at=days(-400))
     ballot.state, ballot.opens_at, ballot.closes_at = BallotState.DRAFT, days(-5), days(-2)
     browser.sign_in(make.staff("membership"))
     browser.fill("members.membership_terms", {"outside_deputies": ""})
@@ -275,3 +280,36 @@ def test_none_stays_who_is_named_at_that_moment(app, browser, session, make, bal
     with meanwhile(app, clicks[1 - first], after=(audit, "record")):
         assert clicks[first]().status_code == 302
     assert session.scalar(select(BallotDeputy).filter_by(person_id=kim.id)) is None
+
+
+@pytest.mark.parametrize("has_voted", [True, False])
+def test_a_deputy_from_elsewhere_stays_when_the_deputy_of_another_vote_leaves(
+    browser, session, make, cai, ballot, outsider, has_voted
+):
+    if has_voted:
+        vote(browser, ballot)
+    other = make.ballot(body=ballot.body)
+    browser.fill("governance.name_deputy", {"colleague": str(cai.id)}, id=other.id, slug="strime")
+    role = session.scalars(select(Affiliation).filter_by(person_id=cai.id)).one()
+    browser.send("members.end_affiliation", slug="strime", id=role.id)
+    assert session.scalars(select(BallotDeputy.person_id)).all() == [outsider.person_id]
+
+
+@pytest.mark.parametrize("over", ["voted", "closed"])
+def test_nobody_is_asked_for_another_deputy_once_it_is_too_late(
+    browser, session, make, ballot, outsider, over
+):
+    if over == "voted":
+        vote(browser, ballot)
+    else:
+        ballot.opens_at, ballot.closes_at = days(-5), days(-2)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.membership_terms", {"outside_deputies": ""})
+    assert letters_of_loss(session) == []
+
+
+@pytest.mark.parametrize("account", [{"state": "blocked"}, {"verified_at": None}])
+def test_who_cannot_sign_in_stands_in_for_no_other_member(browser, make, ballot, account):
+    make.MembershipTerms(outside_deputies=True)
+    named = {"address": make.colleague(make.voting_member(), **account).email}
+    browser.fill("governance.name_deputy", named, id=ballot.id, slug="strime", expect=422)

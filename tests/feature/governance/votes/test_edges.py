@@ -8,7 +8,8 @@ from sqlalchemy import select
 from portal.governance.votes import jobs
 from portal.governance.votes.rules.ballots import closes_later
 from portal.governance.votes.rules.results import written_counts
-from portal.models import Ballot, BallotOption, BallotState, BodyKind, OutgoingMail
+from portal.models import Ballot, BallotDeputy, BallotOption, BallotState, BodyKind, OutgoingMail
+from portal.platform.jobs import drain
 from tests.factories import days
 from tests.feature.governance.merges import merge_organisations
 
@@ -143,3 +144,91 @@ def test_who_moves_or_cancels_an_assembly_reads_that_its_secret_votes_stay(brows
     assert ballot.state is BallotState.SCHEDULED
     assert "New chair" in form
     assert "Secret votes do not follow" in form
+
+
+def test_the_desk_asks_to_certify_only_those_who_can(browser, make):
+    candidate, first, second = (make.staff("membership") for _each in range(3))
+    over = {"state": BallotState.SCHEDULED, "opens_at": days(-8), "closes_at": days(-1)}
+    ballot = make.Ballot(kind="election", seats_body=make.Body(), **over)
+    make.BallotOption(ballot=ballot, answer="candidate", person=candidate)
+    draft = make.Ballot(kind="election", body=ballot.body, seats_body=ballot.seats_body)
+    make.BallotOption(ballot=draft, answer="candidate", person=second)
+    browser.sign_in(first)
+    browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
+    for person in (candidate, first, second):
+        browser.sign_in(person)
+        assert ("Certify the vote" in browser.get("site.desk").text) is (person is second)
+
+
+def test_a_second_click_is_no_mistake_where_others_voted_otherwise(browser, make, strime):
+    ballot, other = make.ballot(), make.voting_member()
+    browser.sign_in(make.colleague(other))
+    against = {"chosen": str(ballot.options[1].id)}
+    browser.fill("governance.cast_vote", against, id=ballot.id, slug=other.slug)
+    browser.sign_in(make.colleague(strime))
+    vote(browser, ballot)
+    again = {"chosen": str(ballot.options[0].id)}
+    browser.send("governance.cast_vote", again, id=ballot.id, slug="strime")
+    assert "Somebody had voted" not in browser.open("GET", browser.response.location).text
+
+
+def test_only_those_who_are_asked_get_a_letter_and_none_of_a_secret_vote(
+    app, session, make, strime
+):
+    ballot, head = make.ballot(), make.colleague(strime)
+    make.ballot(body=ballot.body, secret=True)
+    blocked = make.colleague(strime, "member", state="blocked")
+    session.add(
+        BallotDeputy(ballot=ballot, organisation=strime, person=blocked, named_by_id=head.id)
+    )
+    session.commit()
+    with app.app_context():
+        jobs.open_and_close()
+        jobs.write_to_voters()
+    assert session.scalars(select(OutgoingMail.person_id)).all() == [head.id]
+
+
+def test_the_end_of_a_vote_is_told_to_its_own_voters(app, office, session, make, strime):
+    ballot = make.Ballot(
+        kind="election", seats_body=make.Body(), state="scheduled", record_on=days(-9).date()
+    )
+    make.BallotOption(ballot=ballot, answer="candidate", person=make.Person(state="blocked"))
+    head, newcomer = make.colleague(strime), make.MembershipPeriod(from_on=days(-2).date())
+    make.colleague(newcomer.membership.organisation)
+    make.ballot(body=ballot.body)
+    session.commit()
+    with app.app_context():
+        jobs.open_and_close()
+    office.fill("governance.cancel_ballot", {"reason": "Storm."}, id=ballot.id)
+    with app.app_context():
+        drain()
+    assert session.scalars(select(OutgoingMail.person_id)).all() == [head.id]
+
+
+def test_a_blocked_account_is_no_candidate_to_add_or_to_write_to(office, session, make):
+    ballot = make.Ballot(kind="election", seats_body=make.Body(), opens_at=days(2))
+    make.BallotOption(ballot=ballot, answer="candidate", person=make.Person(state="blocked"))
+    blocked = {"address": make.Person(state="blocked").email}
+    office.fill(
+        "governance.candidates", blocked, id=ballot.id, form="form:has(#address)", expect=422
+    )
+    office.send("governance.schedule_ballot", id=ballot.id)
+    assert session.scalars(select(OutgoingMail)).all() == []
+
+
+def test_the_candidate_of_a_draft_does_not_hear_of_it_when_another_vote_is_announced(
+    office, session, make
+):
+    draft = make.Ballot(kind="election", seats_body=make.Body())
+    option = make.BallotOption(ballot=draft, answer="candidate", person=make.Person())
+    other = make.ballot("draft", body=draft.body, opens_at=days(2))
+    office.send("governance.schedule_ballot", id=other.id)
+    office.send("governance.remove_candidate", id=draft.id, option_id=option.id)
+    assert session.scalars(select(OutgoingMail)).all() == []
+
+
+def test_a_draft_says_that_somebody_who_acts_for_a_member_is_not_invited_yet(office, make, strime):
+    draft, kim = make.ballot("draft"), make.colleague(strime, verified_at=None)
+    assert "not invited to the portal" in office.get("governance.ballot", id=draft.id).text
+    kim.invited_at = days(0)
+    assert "not invited to the portal" not in office.get("governance.ballot", id=draft.id).text

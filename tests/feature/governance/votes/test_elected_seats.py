@@ -229,3 +229,24 @@ def test_the_vote_names_who_waits_for_a_seat_to_those_who_run_it(browser, sessio
     page = browser.get("governance.ballot", id=id)
     assert "It did not vote." in page.text
     assert waits not in page.text
+
+
+def test_a_seat_elsewhere_or_as_a_deputy_is_not_the_one_that_was_won(at, browser, make, elect):
+    full, ada = make.Body(size=1), make.Person(name="Ada")
+    make.BodySeat(body=full, person=ada, deputy_of=make.BodySeat(body=full))
+    make.BodySeat(person=ada)
+    elect(full, ada)
+    assert "Ada was elected and has no seat yet" in browser.get("site.desk").text
+    elect(make.Body(), make.Person())
+    newest = browser.session.scalar(select(Ballot.id).where(Ballot.seats_body != full))
+    assert "Ada" not in browser.get("governance.ballot", id=newest).main.text
+    at(days(91))
+    browser.sign_in(make.staff("membership"))
+    assert "has no seat yet" not in browser.get("site.desk").text
+
+
+def test_a_winner_keeps_their_seat_in_another_body(session, make, board, elect):
+    chair = make.BodySeat(role=SeatRole.CHAIR)
+    elect(board, chair.person)
+    assert chair.ends_at is None
+    assert [seat.role for seat in seats(session, body_id=board.id)] == [SeatRole.MEMBER]
