@@ -115,6 +115,7 @@ def test_figures_are_monitored_and_targets_met_by_what_was_read(read, make, stra
     fair, fewer = (make.StrategyAction(title_en=name, **words) for name in ("Fair", "Fewer"))
     fewer.start, fewer.target = 60_00, 20_00
     make.StrategyAction(title_en="Next year", **(words | {"due_on": date(2027, 1, 1)}))
+    make.StrategyReading(action_id=fair.id, value=None, note="No news.", read_on=TODAY)
     assert read("monitored_targets") == (0, [])
     assert read("targets_met") == (0, [])
     make.StrategyReading(action_id=fair.id, value=61_00, read_on=TODAY)
@@ -272,6 +273,7 @@ def test_a_board_in_which_nobody_has_a_vote_decides_nothing(read, make):
     board = make.Body(name_en="Board", mandate_en="It leads the cluster.")
     held(make, board, 30)
     observer = make.BodySeat(body=board, votes=False)
+    make.BodySeat(body=board, ends_at=NOW - timedelta(days=9))
     assert read("deciding_bodies", "missing") == (0, ["Board"])
     observer.votes = True
     assert read("deciding_bodies") == (1, ["Board"])
@@ -328,6 +330,49 @@ def test_a_target_that_was_met_on_its_day_stays_met(make, read, in_time, later, 
     due = date(2024, 12, 31)
     action = make.StrategyAction(aim__strategy=plan, start=20_00, target=60_00, due_on=due)
     make.StrategyReading(action_id=action.id, value=in_time, read_on=due)
+    make.StrategyReading(action_id=action.id, value=None, note="No news.", read_on=due)
     assert read("targets_met")[0] == share
     make.StrategyReading(action_id=action.id, value=later, read_on=date(2026, 4, 1))
     assert read("targets_met")[0] == share
+
+
+def test_an_earlier_day_knows_nothing_of_what_was_decided_since(read, make, at, strategy):
+    board = make.BodySeat(body__name_en="Board", body__mandate_en="It leads.").body
+    resolution = make.Resolution(body=board, decided_on=TODAY)
+    make.WrittenProcedure(body=board, state="decided", resolution=resolution)
+    assembly = make.Body(kind=BodyKind.ASSEMBLY, name_en="Assembly", mandate_en="It elects.")
+    make.MembershipPeriod()
+    days = {"opens_at": NOW - timedelta(days=9), "closes_at": NOW, "certified_at": NOW}
+    make.Ballot(body=assembly, state=BallotState.CERTIFIED, **days)
+    action = make.StrategyAction(aim__strategy=strategy, due_on=TODAY)
+    make.StrategyReading(action_id=action.id, read_on=TODAY)
+    make.StrategyReview(created_at=NOW, strategy=strategy, year=2025)
+    asked = ("written_strategy", "deciding_bodies", "monitored_targets", "strategy_review")
+    for ago, values in ((0, [1, 1, 1, 1]), (1, [1, 0, 0, 0]), (100, [0, 0, 0, 0])):
+        at(NOW - timedelta(days=ago))
+        assert [read(key)[0] for key in asked] == values
+
+
+@pytest.mark.parametrize(
+    ("first_year", "decided_on", "state", "goes_on"),
+    [
+        (2022, date(2023, 3, 1), "adopted", True),  # an amendment
+        (2026, date(2026, 5, 1), "adopted", True),  # adopted on the day of the figure
+        (2026, date(2025, 12, 1), "mistaken", True),
+        (2026, date(2025, 12, 1), "adopted", False),
+    ],
+)
+def test_a_late_figure_is_a_versions_own_until_a_later_one_takes_the_action_over(
+    browser, make, first_year, decided_on, state, goes_on
+):
+    adopted = make.Resolution(decided_on=date(2021, 12, 1))
+    former = make.Strategy(first_year=2022, last_year=2025, state="replaced", resolution=adopted)
+    action = make.StrategyAction(aim__strategy=former)
+    later = make.Strategy(
+        first_year=first_year, resolution__decided_on=decided_on, state=state,
+        mistake="The other draft." if state == "mistaken" else "",
+    )  # fmt: skip
+    make.StrategyAction(aim__strategy=later, first_id=action.id if goes_on else None)
+    make.StrategyReading(action_id=action.id, value=61_00, read_on=date(2026, 5, 1))
+    browser.sign_in(make.staff("membership"))
+    assert "61" in browser.get("governance.strategy_version", id=former.id).main.text.split()
