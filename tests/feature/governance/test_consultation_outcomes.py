@@ -3,7 +3,13 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import Affiliation, ConsultationState, OutgoingMail, ThoughtOutcome
+from portal.models import (
+    Affiliation,
+    ConsultationAnswer,
+    ConsultationState,
+    OutgoingMail,
+    ThoughtOutcome,
+)
 from tests.factories import days
 from tests.feature.excellence.assessments.test_evidence import work_off
 from tests.support.browser import data_to_submit
@@ -95,6 +101,10 @@ def test_only_a_colleagues_later_rewording_stops_publishing(browser, another_bro
     seen = {"seen": page.select_one("[name=seen]")["value"]}
     writer = browser if is_own else another_browser
     writer.fill("governance.answer_thoughts", {"reason": "Half a sen"}, id=id, only=thought.id)
+    other, elsewhere = answered_thought(make)
+    another_browser.fill(
+        "governance.answer_thoughts", {"reason": "Later."}, id=other.id, only=elsewhere.id
+    )
     page = browser.send(publish, seen, id=id, expect=302 if is_own else 409)
     if not is_own:
         assert "Somebody changed what became of a thought" in page.text
@@ -160,6 +170,7 @@ def test_who_binds_the_company_hears_of_a_thought_whose_author_has_left(
     thought.response.author = make.Person()
     boss = make.colleague(organisation, "administrator")
     make.colleague(organisation, "member")
+    make.colleague(organisation, verified_at=None)  # from a list, and not invited
     browser.sign_in(make.staff("membership"))
     browser.press("governance.consultation", "Publish what became of it", id=consultation.id)
     work_off(app)
@@ -177,3 +188,32 @@ def test_once_it_is_closed_a_company_reads_what_it_chose(browser, make):
     browser.sign_in(make.colleague(thought.response.organisation, "administrator"))
     page = browser.get("governance.consultation_response", id=thought.response_id)
     assert [each.text for each in page.select("main .said")] == [thought.text, "Abroad", "4"]
+
+
+def test_only_who_wrote_a_thought_hears_what_became_of_it(app, browser, session, make):
+    asked, firm, rates = make.Consultation(), make.voting_member(), make.voting_member()
+    author, colleague = make.colleague(firm), make.colleague(firm)
+    for consultation, person in ((asked, author), (make.Consultation(), colleague)):
+        voice = make.ConsultationResponse(consultation=consultation, organisation=firm)
+        question = make.ConsultationQuestion(consultation=consultation)
+        browser.sign_in(person)
+        words = {f"answer_{question.id.hex}": "More fairs."}
+        browser.fill("governance.consultation_response", words, id=voice.id)
+    make.colleague(rates)
+    make.ConsultationAnswer(
+        response=make.ConsultationResponse(consultation=asked, organisation=rates, sent_at=days(0)),
+        question=make.ConsultationQuestion(consultation=asked, kind="rating"), text="", number=4,
+    )  # fmt: skip
+    asked.closes_on = days(-2).date()
+    for thought in session.scalars(select(ConsultationAnswer).filter_by(text="More fairs.")):
+        thought.outcome, thought.reason_en = ThoughtOutcome.PARTLY, "Too dear."
+    browser.sign_in(make.staff("membership"))
+    browser.press("governance.consultation", "Publish what became of it", id=asked.id)
+    work_off(app)
+    assert session.scalars(select(OutgoingMail.person_id)).all() == [author.id]
+
+
+def test_the_desk_says_of_which_consultation_nobody_answered(office, make):
+    answered_thought(make)
+    make.Consultation(opens_on=days(-9).date(), closes_on=days(-2).date())
+    assert office.get("site.desk").text.count("nobody answered") == 1

@@ -160,3 +160,34 @@ def test_a_consultation_that_opens_later_goes_on_asking_somebody(office, make):
     page = office.fill("governance.edit_consultation", nobody, id=asked.id, expect=422)
     assert "Say first whom you ask" in page.text
     assert asked.asks_members
+
+
+def test_a_last_day_that_moves_brings_no_second_reminder_of_another_consultation(office, make):
+    moved, voice = make.Consultation(), make.ConsultationResponse(reminded_at=clock.now())
+    longer = {"closes_on": str(today() + timedelta(days=30))}
+    office.fill("governance.edit_consultation", longer, id=moved.id)
+    assert voice.reminded_at
+
+
+def test_only_who_sits_for_the_company_in_a_body_that_is_asked_gets_its_letter(app, session, make):
+    board, other, firm = make.Body(), make.Body(), make.voting_member()
+    sits, in_person, elsewhere = (make.colleague(firm, "member") for _each in range(3))
+    make.BodySeat(body=board, person=sits, organisation=firm)
+    make.BodySeat(body=board, person=in_person)
+    make.BodySeat(body=other, person=elsewhere, organisation=firm)
+    make.BodySeat(body=board, person__state="blocked")
+    make.Consultation(bodies=[board], asks_members=False)
+    make.Consultation(bodies=[other], state="draft")
+    session.commit()
+    work(app)
+    told = session.scalars(select(OutgoingMail.person_id))
+    assert sorted(told) == sorted([sits.id, in_person.id])
+
+
+def test_other_questions_of_the_year_leave_room_for_that_on_satisfaction(office, make):
+    draft = make.Consultation(state="draft")
+    make.ConsultationQuestion(consultation__closes_on=draft.closes_on)
+    rating = {"label_en": "How satisfied are you?", "kind": "rating", "satisfaction": "y"}
+    office.fill("governance.add_consultation_question", rating, id=draft.id)
+    reworded = {"label_en": "How is it?"}
+    office.fill("governance.edit_consultation_question", reworded, id=draft.questions[0].id)

@@ -70,17 +70,24 @@ def test_whose_last_day_is_over_hears_so_once_unless_they_go_on(session, make):
     over, goes_on = make.BodySeat(**term), make.BodySeat(**term)
     make.BodySeat(**term, reason="handed_on", person__email="before@data.example")
     make.BodySeat(**term, reason="ended")  # who heard so that day
+    make.BodySeat(**term, person__state="blocked")
     make.BodySeat(body=over.body, person=goes_on.person, starts_at=days(-1))
     session.commit()
     for _time in range(2):
         jobs.notify_former_holders()
     told = session.scalars(select(OutgoingMail.recipient)).all()
     assert sorted(told) == sorted([over.person.email, "before@data.example"])
+    later = make.BodySeat(**term)
+    session.commit()
+    jobs.notify_former_holders()
+    assert session.query(OutgoingMail).filter_by(person_id=later.person_id).count() == 1
 
 
 def test_a_successor_sits_for_their_own_company_or_for_one_that_is_named(browser, session, make):
     browser.sign_in(make.staff("membership"))
     old, new = make.Affiliation(), make.Affiliation()
+    former = {"organisation": make.voting_member(), "ends_at": days(-30)}
+    make.Affiliation(person=new.person, **former)
     seat = make.BodySeat(person=old.person, organisation=old.organisation)
     browser.fill("governance.hand_on_seat", {"email": new.person.email}, id=seat.id)
     [following] = session.scalars(select(BodySeat).filter_by(ends_at=None))
@@ -150,3 +157,13 @@ def test_who_is_blocked_is_not_named_as_acting_for_a_member(office, make):
     page = office.get("governance.people_of_body", slug="assembly").main.text
     assert "Liv Moe" not in page
     assert "Nobody can act for it at the moment." in page
+
+
+def test_the_assembly_lists_those_who_act_for_a_member_today(office, make):
+    make.Body(slug="assembly", kind="assembly")
+    firm = make.voting_member()
+    make.colleague(firm, name="Liv Moe")
+    make.Affiliation(organisation=firm, ends_at=days(-1), person__name="Ola Vik")
+    make.colleague(make.Organisation(display_name="Strime"))
+    page = office.get("governance.people_of_body", slug="assembly").main.text
+    assert [name in page for name in ("Liv Moe", "Ola Vik", "Strime")] == [True, False, False]

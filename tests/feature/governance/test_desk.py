@@ -35,10 +35,39 @@ def test_who_is_not_elected_again_needs_nobody_once_all_seats_are_taken(office, 
     board, day = make.Body(slug="board", size=2), days(40)
     for name in ("Liv Moe", "Ola Vik"):
         make.BodySeat(body=board, ends_at=day, person__name=name)
-    make.BodySeat(body=board, starts_at=day)
+    make.BodySeat(body=board, deputy_of=make.BodySeat(body=board, starts_at=day), starts_at=day)
+    make.BodySeat(body=board, votes=False)
+    make.BodySeat()  # in another body
     assert "The term of Liv Moe ends" in office.get("site.desk").text
     make.BodySeat(body=board, starts_at=day)
     assert "The term of" not in office.get("site.desk").text
+    make.BodySeat(body=board, votes=False, ends_at=day, person__name="Eva Lie")
+    assert "The term of Eva Lie ends" in office.get("site.desk").text
+
+
+def test_a_term_that_ran_out_is_an_empty_seat_though_observers_and_deputies_sit(
+    office, make, ran_out
+):
+    group, ran_out.body.size = ran_out.body, 2
+    make.BodySeat(body=group, deputy_of=make.BodySeat(body=group))
+    make.BodySeat(body=group, role=SeatRole.CHAIR, votes=False)
+    page = office.get("site.desk").text
+    assert ("Empty seats in “Captions”: 1" in page, "Liv Moe" in page) == (True, False)
+    office.send("governance.dissolve_body", slug=group.slug)
+    assert "Captions" not in office.get("site.desk").text
+    assert ran_out.ends_at < days(-89)
+
+
+def test_a_chair_sees_to_the_seats_of_their_own_group_alone(browser, make):
+    own, other = (make.Body(kind=BodyKind.WORKING_GROUP, name_en=name, size=5)
+                  for name in ("Captions", "Export"))  # fmt: skip
+    chair = make.BodySeat(body=own, role=SeatRole.CHAIR, ends_at=days(30), person__name="Liv Moe")
+    make.BodySeat(body=other, role=SeatRole.CHAIR, ends_at=days(-1))
+    make.BodySeat(body=other, organisation=make.Organisation())
+    browser.sign_in(chair.person)
+    page = browser.get("site.desk").text
+    assert ("The term of Liv Moe ends" in page, "Your term" in page) == (True, False)
+    assert "Export" not in page
 
 
 def test_a_term_that_ran_out_is_left_empty_from_the_desk(office, ran_out):
@@ -78,6 +107,10 @@ def test_the_office_decides_about_seats_of_companies_that_are_no_members_any_mor
         make.BodySeat(body=group, person=people[name], organisation=firm)
         if ago is not None:
             membership_over(make, firm, ago)
+    advisers, gone = make.Body(kind=BodyKind.ADVISORY_BOARD), seats(session, people["Gone"])[0]
+    make.BodySeat(
+        body=advisers, person=make.colleague(gone.organisation), organisation=gone.organisation
+    )
     page = office.get("site.desk").text
     assert page.count("is no member any more") == 1
     assert "Gone is no member any more, and sits in “Captions”" in page

@@ -130,3 +130,14 @@ def test_nobody_is_told_to_make_room_in_a_dissolved_body(browser, make):
     page = browser.get("governance.ballot", id=ballot.id)
     assert "The protocol is certified" in page.text
     assert "empty seat" not in page.text
+
+
+def test_what_is_over_holds_up_no_dissolution_and_a_new_assembly_follows(office, make):
+    assembly, board = make.Body(slug="assembly", kind="assembly"), make.Body(slug="board")
+    make.BodyMeeting(body=assembly, starts_at=days(-3), called_at=days(-30))
+    make.WrittenProcedure(body=board, state="cancelled")
+    declined = make.SeatRequest(body=board, state="declined", answered_at=days(-9))
+    for body in (assembly, board):
+        office.send("governance.dissolve_body", slug=body.slug)
+    assert declined.state == "declined"
+    office.fill("governance.edit_body", {"kind": "assembly"}, slug=make.Body().slug)

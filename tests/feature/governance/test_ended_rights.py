@@ -118,6 +118,8 @@ def test_a_copy_has_no_note_of_others_on_what_a_body_keeps_to_itself(
     office.send("governance.end_seat", id=seat.id)
     browser.sign_in(seat.person)
     browser.fill("governance.resolution", {"note": "I phoned."}, id=made.id)
+    other = make.FollowUp(resolution__body=seat.body).resolution
+    office.fill("governance.resolution", {"note": "Bought."}, id=other.id)
     assert [row["note"] for row in in_copy(app, seat.person, "follow_ups")] == ["I phoned."]
     office.send("governance.reopen_follow_up", id=made.id)
     office.fill("governance.resolution", {"note": "Two millions."}, id=made.id)

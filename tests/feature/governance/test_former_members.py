@@ -62,9 +62,11 @@ def test_it_names_no_successor(browser, session, make, firm, exclude):
     seat = make.BodySeat(
         body__kind="working_group", body__audience="everybody", person=leaver, organisation=firm
     )
+    make.MembershipPeriod(from_on=today() - timedelta(900), to_on=today() - timedelta(400))
     role = session.scalars(select(Affiliation).filter_by(person_id=leaver.id)).one()
     browser.sign_in(boss)
     browser.send("members.end_affiliation", slug=firm.slug, id=role.id)
+    assert any(each.startswith("A seat of") for each in subjects(session, boss))
     pages = browser.address("site.desk"), browser.address("governance.body", slug=seat.body.slug)
     assert all("Name a successor" in browser.open("GET", page).text for page in pages)
     opened = filled_in(browser.get("governance.hand_on_seat", id=seat.id).select_one("main form"))

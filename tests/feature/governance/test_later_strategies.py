@@ -54,6 +54,11 @@ def test_a_thought_is_followed_to_the_review_of_an_amended_version(browser, make
     review = {"year": str(amended.first_year), "text_en": "Much was done."}
     browser.fill("governance.write_review", review, id=amended.id)
     assert "Much was done." in browser.get("governance.consultation_thought", id=thought.id).text
+    before = {"strategy": action.aim.strategy, "created_at": days(-20)}
+    make.StrategyReview(year=amended.first_year + 1, text_en="Written earlier.", **before)
+    make.StrategyReview(strategy=amended, year=amended.first_year - 1, text_en="Of another year.")
+    page = browser.get("governance.consultation_thought", id=thought.id).text
+    assert ("Written earlier." in page, "Of another year." in page) == (False, False)
 
 
 @pytest.mark.parametrize("fate", ["handed_over", "kept", "dropped"])
@@ -162,6 +167,8 @@ def test_a_public_draft_shows_reports_only_to_readers_of_the_strategy_in_force(
     browser, another_browser, make, action, amended, audience
 ):
     action.aim.strategy.audience, amended.audience = audience, GovernanceAudience.EVERYBODY
+    other_draft = make.Strategy(number=amended.number + 1, state="draft", resolution=None)
+    make.StrategyAction(aim__strategy=other_draft, first_id=action.id)
     make.StrategyReading(action_id=action.id, value=21_00, note="Fjord may leave.")
     browser.press("governance.strategy_version", "Let it be read", id=amended.id)
     page = another_browser.get("governance.strategy_action", id=amended.aims[0].actions[0].id)
@@ -232,3 +239,12 @@ def test_a_year_that_has_not_begun_is_not_reviewed(browser, action):
     review = {"year": str(today().year + 1), "text_en": "Much was done."}
     page = browser.fill("governance.write_review", review, id=action.aim.strategy_id, expect=422)
     assert "Choose a year that has begun." in page.text
+
+
+def test_a_public_draft_shows_the_reports_on_an_action_of_its_own(
+    browser, another_browser, make, amended
+):
+    new, amended.audience = make.StrategyAction(aim=amended.aims[0], position=2), "everybody"
+    make.StrategyReading(action_id=new.id, note="Well begun.")
+    browser.press("governance.strategy_version", "Let it be read", id=amended.id)
+    assert "Well begun." in another_browser.get("governance.strategy_action", id=new.id).text

@@ -51,9 +51,10 @@ def test_lists_of_a_meeting_show_addresses_only_to_the_office(browser, make, is_
     for name in ("Nordlys", "Havbris"):
         firm = make.Organisation(display_name=name)
         people.append(make.colleague(firm, name="Liv Moe"))
-        seat = make.BodySeat(body=body, person=people[-1], organisation=firm)
+        seat = make.BodySeat(body=body, person=people[-1], organisation=firm, starts_at=days(-400))
         make.MeetingAttendance(meeting=item.meeting, seat=seat)
     make.BodySeat(person__name="Liv Moe", body__audience="body", body__name_en="Takeover")
+    make.BodySeat(body=body, person=people[1], starts_at=days(-900), ends_at=days(-400))
     chair = make.BodySeat(body=body, role="chair").person
     browser.sign_in(make.staff("membership") if is_office else chair)
     for page in (

@@ -132,12 +132,15 @@ def test_the_first_strategy_can_be_entered_again(office, session, make):
     page = office.get("governance.take_back_adoption", id=first.id)
     assert "No strategy is in force then." in page.text
     office.fill("governance.take_back_adoption", REASON, id=first.id)
+    make.WrittenProcedure(body=board)
     office.fill("governance.adopt_first_strategy", told, id=second.id)
     wrong, right = session.scalars(select(Resolution).order_by(Resolution.number))
     assert (wrong.title, right.title, right.supersedes_id) == ("Wrong", "Right", wrong.id)
 
 
-def test_whoever_was_told_of_their_thought_gets_one_correction(office, session, make, wrong):
+def test_whoever_was_told_of_their_thought_gets_one_correction(
+    office, session, make, former, wrong
+):
     fjord = make.Organisation(display_name="Fjord Media")
     make.MembershipPeriod(membership=make.Membership(organisation=fjord))
     kari = make.colleague(fjord, "representative", name="Kari Nes", email="kari@fjord.example")
@@ -147,6 +150,11 @@ def test_whoever_was_told_of_their_thought_gets_one_correction(office, session, 
             organisation=organisation, author=kari, sent_at=clock.now(), told_at=told_at
         )
         make.ConsultationAnswer(response=voice, action=action, outcome="taken_up")
+    voice = make.ConsultationResponse(
+        organisation=fjord, author=kari, sent_at=clock.now(), told_at=clock.now()
+    )
+    earlier = make.StrategyAction(aim=former.aims[0], owner=action.owner)
+    make.ConsultationAnswer(response=voice, action=earlier, outcome="taken_up")
     office.fill("governance.take_back_adoption", REASON, id=wrong.id)
     [letter] = session.scalars(select(OutgoingMail))
     assert letter.recipient == "kari@fjord.example"
@@ -233,3 +241,29 @@ def test_the_record_of_a_mistake_keeps_who_answered_for_an_action(
     kept = session.scalars(select(Strategy).filter_by(state=StrategyState.MISTAKEN)).one()
     for each, name in ((copy, "Bo Dahl"), (kept.aims[0].actions[0], "Ada Berg")):
         assert name in office.get("governance.strategy_action", id=each.id).aside.text
+
+
+@pytest.mark.parametrize("origin", ["meeting", "writing", "vote", "replaced"])
+def test_a_first_strategy_replaces_no_resolution_that_a_body_made_or_replaced(office, make, origin):
+    made = make.Resolution(item=make.AgendaItem() if origin == "meeting" else None)
+    if origin == "writing":
+        make.WrittenProcedure(body=made.body, state="decided", resolution=made)
+    elif origin == "vote":
+        make.Ballot(state="certified", certified_at=clock.now(), resolution=made)
+    elif origin == "replaced":
+        make.Resolution(body=made.body, supersedes_id=made.id)
+    strategy = make.StrategyAim(strategy__resolution=made).strategy
+    office.fill("governance.take_back_adoption", REASON, id=strategy.id)
+    told = {"body_id": str(made.body_id), "decided_on": "2024-05-02"}
+    office.fill("governance.adopt_first_strategy", told, id=strategy.id)
+    assert strategy.resolution.supersedes_id is None
+
+
+def test_a_review_goes_to_no_version_that_was_not_in_force_that_year(
+    office, session, make, former, wrong
+):
+    year = wrong.first_year - 1
+    former.first_year, former.last_year = year - 4, year - 1
+    make.Strategy(state="mistaken", mistake="Never adopted.", first_year=year)
+    office.fill("governance.write_review", {"text_en": "Done.", "year": str(year)}, id=wrong.id)
+    assert session.scalars(select(StrategyReview)).one().strategy is wrong

@@ -49,8 +49,8 @@ def test_an_organisation_fills_its_seat_for_the_rest_of_the_term(
 def test_a_mistyped_year_strikes_out_no_term_that_was_used(office, make, came):
     seat = make.BodySeat(starts_at=days(-300), person__name="Ada Old")
     meeting = make.BodyMeeting(body=seat.body, starts_at=days(-5), state=BodyMeetingState.HELD)
-    if came:
-        make.MeetingAttendance(meeting=meeting, seat=seat)
+    make.MeetingAttendance(meeting=meeting, seat=seat, presence="present" if came else "absent")
+    make.MeetingAttendance(meeting=meeting)
     answers = {"email": make.Person().email, "starts_on": day(-365)}
     page = office.fill("governance.hand_on_seat", answers, id=seat.id, expect=422 if came else 302)
     assert ("Ada Old got this seat only on" in page.text) is came
@@ -107,3 +107,14 @@ def test_after_a_term_that_ran_out_the_next_is_no_longer(browser, session, make)
     browser.fill("governance.hand_on_seat", own, id=empty.id)
     [seat] = seats(session, person_id=head.id)
     assert days(99) < seat.ends_at < days(101)
+
+
+def test_a_seat_is_handed_on_from_a_day_on_which_others_resolved(office, make):
+    seat = make.BodySeat()
+    for when, presence in ((days(-9), "absent"), (days(-3), "present")):
+        meeting = make.BodyMeeting(body=seat.body, starts_at=when, state=BodyMeetingState.HELD)
+        make.MeetingAttendance(meeting=meeting, seat=seat, presence=presence)
+        make.MeetingAttendance(meeting=meeting)
+        make.Resolution(body=seat.body, item=make.AgendaItem(meeting=meeting))
+    answers = {"email": make.Person().email, "starts_on": day(-9)}
+    office.fill("governance.hand_on_seat", answers, id=seat.id)

@@ -139,3 +139,15 @@ def test_who_follows_somebody_that_left_is_offered_the_rest_of_their_real_term(
     office.send("members.end_affiliation", slug=firm.slug, id=role.id)
     page = office.get("governance.hand_on_seat", id=session.scalars(select(BodySeat.id)).one())
     assert page.select_one("[name=ends_on]")["value"] == last
+
+
+def test_a_seat_that_names_none_before_it_gives_back_the_one_that_is_alike(office, make, board):
+    day = clock.now() + timedelta(days=9)
+    handed_on = {"ends_at": day, "reason": "handed_on"}
+    make.BodySeat(**handed_on)  # in another body
+    chair = make.BodySeat(body=board, role=SeatRole.CHAIR, **handed_on)
+    make.BodySeat(body=board, deputy_of=chair, **handed_on)
+    make.BodySeat(body=board, ends_at=day)
+    make.BodySeat(body=board, person__name="Liv Moe", **handed_on)
+    office.send("governance.end_seat", id=make.BodySeat(body=board, starts_at=day).id)
+    assert "The term of Liv Moe ends" in office.get("site.desk").text

@@ -201,8 +201,11 @@ def test_a_chair_who_mistypes_is_offered_no_hidden_organisation(browser, make, m
 def test_a_withdrawn_request_leaves_the_desk_of_the_chair(browser, make, member):
     group = make.Body(slug="captions", joining=BodyJoining.REQUEST, **GROUP)
     chair = make.BodySeat(body=group, role=SeatRole.CHAIR).person
+    make.BodySeat(body=group, role=SeatRole.SECRETARY, ends_at=days(-1))
+    make.BodySeat(body=group, role=SeatRole.VICE_CHAIR, person__state="blocked")
     browser.sign_in(member)
     browser.fill("governance.join_body", {}, slug="captions")
+    assert browser.session.scalars(select(OutgoingMail.person_id)).all() == [chair.id]
     browser.press("governance.body", "Take it back", slug="captions")
     browser.sign_in(chair)
     assert "Kari Nes would like a seat" not in browser.get("site.desk").text
