@@ -167,3 +167,15 @@ def test_the_assembly_lists_those_who_act_for_a_member_today(office, make):
     make.colleague(make.Organisation(display_name="Strime"))
     page = office.get("governance.people_of_body", slug="assembly").main.text
     assert [name in page for name in ("Liv Moe", "Ola Vik", "Strime")] == [True, False, False]
+
+
+def test_who_dropped_out_of_a_later_term_hears_that_the_present_one_is_over(
+    at, office, session, make
+):
+    seat = make.BodySeat(created_at=days(-400), ends_at=days(5))
+    later = make.BodySeat(body=seat.body, person=seat.person, starts_at=days(30))
+    office.send("governance.end_seat", id=later.id)
+    at(days(6))
+    jobs.notify_former_holders()
+    told = session.scalars(select(OutgoingMail.subject)).all()
+    assert told.count("Your seat in “The board” has ended") == 1

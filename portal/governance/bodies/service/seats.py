@@ -295,6 +295,7 @@ def notify_former_holders(*, now: datetime) -> None:
         later.body_id == BodySeat.body_id,
         later.person_id == BodySeat.person_id,
         (later.ends_at.is_(None)) | (later.ends_at > BodySeat.ends_at),
+        later.ends_at.is_distinct_from(later.starts_at),  # not taken back before it began
     )
     was_notified = was_told_of_end(BodySeat.id)
     over = (BodySeat.ends_at <= now, BodySeat.ends_at > now - IS_NEWS, Body.dissolved_on.is_(None))
