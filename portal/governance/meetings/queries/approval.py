@@ -234,9 +234,8 @@ def select_people_to_approve(meeting: BodyMeeting, *, now: datetime) -> Select[P
     )
     has_seat = exists().where(
         MeetingAttendance.meeting_id == meeting.id,
-        MeetingAttendance.presence == Presence.PRESENT,
         MeetingAttendance.seat_id == BodySeat.id,
         BodySeat.person_id == Person.id,
-        BodySeat.votes,
+        MeetingAttendance.had_vote,
     )
     return select_people(meeting.body, now=now).where(Person.id.in_(speaks), ~has_seat)

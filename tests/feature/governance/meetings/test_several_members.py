@@ -147,3 +147,19 @@ def test_each_meeting_has_its_own_members_with_their_own_votes(office, make, mee
     assert ("Nordlys (2), Voss (3)" in aside, "Alta" in aside) == (True, False)
     office.sign_in(make.colleague(alta))
     assert "Approve the minutes" not in office.get("governance.minutes", id=meeting.id).main.text
+
+
+@pytest.mark.both_databases
+def test_a_deputy_who_came_without_a_vote_is_asked_to_approve_for_their_member(
+    app, office, make, meeting, mails
+):
+    meeting.starts_at, meeting.state = days(-1), BodyMeetingState.HELD
+    firm, chair = make.voting_member(), make.MeetingAttendance(meeting=meeting, seat__role="chair")
+    deputy = make.colleague(firm)
+    make.MeetingAttendance(meeting=meeting, seat__person=deputy, seat__deputy_of=chair.seat)
+    make.MemberAttendance(meeting=meeting, organisation=firm, presence=Presence.PRESENT)
+    office.press("governance.meeting", "Send the minutes", id=meeting.id)
+    with app.app_context():
+        drain()
+    [letter] = (each for each in mails() if each.person_id == deputy.id)
+    assert letter.subject.startswith("Approve the minutes")
