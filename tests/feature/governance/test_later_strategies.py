@@ -248,3 +248,18 @@ def test_a_public_draft_shows_the_reports_on_an_action_of_its_own(
     make.StrategyReading(action_id=new.id, note="Well begun.")
     browser.press("governance.strategy_version", "Let it be read", id=amended.id)
     assert "Well begun." in another_browser.get("governance.strategy_action", id=new.id).text
+
+
+def test_a_public_version_that_is_replaced_shows_reports_despite_an_earlier_closed_one(
+    browser, make
+):
+    oldest = make.Strategy(state="replaced", resolution__decided_on=days(-90).date())
+    first = make.StrategyAction(aim__strategy=oldest)
+    for ago, audience in ((60, "members"), (30, "everybody")):
+        version = make.Strategy(
+            state="replaced", audience=audience, resolution__decided_on=days(-ago).date()
+        )
+        copy = make.StrategyAction(aim__strategy=version, first_id=first.id)
+    make.Strategy()
+    make.StrategyReading(action_id=first.id, note="Well begun.", read_on=days(-20).date())
+    assert "Well begun." in browser.get("governance.strategy_action", id=copy.id).text

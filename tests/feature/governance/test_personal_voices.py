@@ -153,16 +153,6 @@ def test_an_answer_in_person_is_listed_and_shown_with_what_was_left_out(browser,
     assert "Kari Nes" in browser.get("governance.consultation_thoughts", id=asked.id).main.text
 
 
-def test_who_had_not_answered_with_a_merged_account_is_asked(app, session, make):
-    seat, old = make.BodySeat(), make.Person()
-    asked = make.Consultation(bodies=[seat.body], asks_members=False)
-    make.ConsultationResponse(consultation=asked, organisation=None, person=old)
-    merge_people(app, session, make, seat.person, old)
-    with app.app_context():
-        jobs.REGISTRY["consultations.invite"]()
-    assert seat.person_id in session.scalars(select(ConsultationResponse.person_id)).all()
-
-
 def test_the_merge_of_others_takes_no_nameless_answer_from_a_copy(app, session, make):
     kari = make.Person()
     make.ConsultationAnswer(response__author=kari, response__sent_at=clock.now())

@@ -236,6 +236,7 @@ def test_a_seat_elsewhere_or_as_a_deputy_is_not_the_one_that_was_won(at, browser
     make.BodySeat(body=full, person=ada, deputy_of=make.BodySeat(body=full))
     make.BodySeat(person=ada)
     elect(full, ada)
+    make.BodySeat(body=full, person=ada, starts_at=days(-9000), ends_at=days(-8000))  # entered late
     assert "Ada was elected and has no seat yet" in browser.get("site.desk").text
     elect(make.Body(), make.Person())
     newest = browser.session.scalar(select(Ballot.id).where(Ballot.seats_body != full))
