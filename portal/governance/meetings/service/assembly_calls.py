@@ -13,7 +13,6 @@ from portal.governance.meetings.service.calls import call_rule, renew_entry
 from portal.models import BodyMeeting, Person, Reminder
 from portal.models.members.people import is_notified
 from portal.platform import mail
-from portal.platform.auth.roles import represents_member
 from portal.platform.mail import Letter
 
 
@@ -44,13 +43,13 @@ def invite_representatives(
 
 
 def newcomers(meeting: BodyMeeting, *, now: datetime) -> Sequence[Person]:
-    """Return the next representatives without a call.
+    """Return the next people of the assembly without a call.
 
     None where no call is noted: the letters are still to go, or went under an earlier version.
     """
     if not db.session.scalar(select(exists().where(Reminder.rule == assembly_rule(meeting)))):
         return []
-    return next_people(represents_member(Person.id, now=now), ~was_called(meeting))
+    return next_people(sits_in(meeting.body, now=now), ~was_called(meeting))
 
 
 def leavers(meeting: BodyMeeting, *, now: datetime) -> Sequence[Person]:
@@ -65,7 +64,7 @@ def next_people(*which: ColumnElement[bool]) -> Sequence[Person]:
 
 
 def call_newcomers(meeting: BodyMeeting, *, now: datetime) -> None:
-    """Call those who have come to represent a member since the others were called."""
+    """Call those who have come to sit in the assembly since the others were called."""
     if people := newcomers(meeting, now=now):
         renew_entry(meeting, now=now)
         mail.queue(*invite_representatives(meeting, people, now=now))

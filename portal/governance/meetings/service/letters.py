@@ -11,7 +11,7 @@ from sqlalchemy import Select, and_, delete, exists, select
 from portal.core.errors import require_found
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
-from portal.governance.bodies.queries.seats import people_to_write_to, select_people
+from portal.governance.bodies.queries.seats import people_to_write_to, select_people, sits_in
 from portal.governance.letters import write_to_next
 from portal.governance.meetings.mails import meetings as mails
 from portal.governance.meetings.mails.minutes import to_approve
@@ -113,7 +113,7 @@ def announce_change(meeting: BodyMeeting, invitees: Sequence[Person], *, now: da
 def forget_unreached(meeting: BodyMeeting, *, now: datetime) -> None:
     """Forget the call of whoever is blocked, and so misses a change: they get a new one later."""
     seated = Person.id.in_(queries.select_seated(meeting))
-    comes = represents_member(Person.id, now=now) if of_members(meeting) else seated
+    comes = sits_in(meeting.body, now=now) if of_members(meeting) else seated
     misses = exists().where(Person.id == Reminder.subject_id, ~and_(*is_notified()), comes)
     db.session.execute(delete(Reminder).where(assembly_calls.is_call(meeting), misses))
 

@@ -1,12 +1,12 @@
 """The call to the members' assembly follows those who come and go before it meets."""
 
 import pytest
-from sqlalchemy import update
+from sqlalchemy import select, update
 
 from portal.governance import letters
 from portal.governance.meetings.jobs import update_assembly_calls, write_to_members
 from portal.governance.meetings.service import assembly_calls
-from portal.models import Affiliation, BodyKind, PersonState, SeatRole
+from portal.models import Affiliation, BodyKind, BodySeat, PersonState, SeatRole
 from portal.platform import jobs
 from tests.factories.base import days
 from tests.feature.governance.meetings.test_convocation import facts
@@ -147,3 +147,16 @@ def test_who_was_blocked_when_it_moved_is_called_anew(browser, meeting, called, 
     assert called.email not in [each.recipient for each in work()]
     called.state = PersonState.ACTIVE
     assert [(each.recipient, "Room 2" in each.text) for each in work()] == [(called.email, True)]
+
+
+@pytest.mark.usefixtures("called")
+def test_a_chair_who_was_blocked_when_it_moved_is_called_anew(
+    browser, session, make, meeting, work
+):
+    chair = session.scalars(select(BodySeat)).one().person
+    chair.state = PersonState.BLOCKED
+    browser.sign_in(make.staff("membership"))
+    browser.fill("governance.edit_meeting", facts(days(40)), id=meeting.id)
+    assert chair.email not in [each.recipient for each in work()]
+    chair.state = PersonState.ACTIVE
+    assert [(each.recipient, "Room 2" in each.text) for each in work()] == [(chair.email, True)]
