@@ -160,3 +160,12 @@ def test_a_chair_who_was_blocked_when_it_moved_is_called_anew(
     assert chair.email not in [each.recipient for each in work()]
     chair.state = PersonState.ACTIVE
     assert [(each.recipient, "Room 2" in each.text) for each in work()] == [(chair.email, True)]
+
+
+def test_who_left_while_blocked_loses_the_entry_afterwards(browser, session, meeting, called, work):
+    called.state = PersonState.BLOCKED
+    end_role(session, called, days(0))
+    browser.fill("governance.edit_meeting", facts(days(40)), id=meeting.id)
+    work()
+    called.state = PersonState.ACTIVE
+    assert ["METHOD:CANCEL" in letter.calendar for letter in work()] == [True]
