@@ -125,3 +125,17 @@ def test_aid_from_others_that_was_taken_back_can_be_declared(browser, session, m
     browser.sign_in(make.colleague(place.organisation))
     browser.fill("aid.declare", IN_NORWEGIAN, slug="fjordlyd")
     assert total(session) == 5000
+
+
+def test_a_sum_of_another_company_currency_or_giver_is_not_asked_about(browser, make, place):
+    same, company = {"granted_on": DAY, "cents": 5000_00}, place.organisation
+    make.AidEntry(kind="declared", grantor="Fylket", **same)
+    make.AidEntry(organisation=company, kind="declared", grantor="Fylket", currency="NOK", **same)
+    make.AidEntry(organisation=company, currency="NOK", **same)
+    former = {
+        "about_type": "participation",
+        "about_id": make.Participation(organisation=company).id,
+    }
+    make.AidEntry(organisation=company, **former, **same)
+    browser.fill("aid.enter_earlier", worth(place), slug="fjordlyd", expect=302)
+    browser.fill("aid.enter_earlier", OF_OTHERS, slug="fjordlyd", expect=302)

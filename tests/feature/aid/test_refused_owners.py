@@ -24,6 +24,13 @@ def test_parent_and_daughter_are_proposed_though_their_owner_is_refused(
             asked_at=days(0),
         ))  # fmt: skip
     make.Organisation(number_kind="foreign", country="SE", number=daughter.number)
+    make.Organisation(number_kind="foreign", country="DK", number=parent.number)
+    sold = make.Organisation(number_kind="norwegian", number="310000049")
+    session.add(CompanyGroupLink(
+        organisation_id=sold.id, parent=parent.number, child=sold.number, kind="KDAT",
+        parent_name=parent.display_name, child_name=sold.display_name, basis="100 %",
+        asked_at=days(0), ended_on=days(-1).date(),
+    ))  # fmt: skip
     browser.sign_in(make.staff("programmes"))
     for _night in range(3):
         session.commit()

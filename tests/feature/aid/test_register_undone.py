@@ -81,6 +81,9 @@ def test_aid_that_was_entered_later_is_listed_for_the_register_when_staff_say_so
 
     browser.fill("aid.registered", {"registered_on": days(0).date().isoformat()}, id=entry.id)
     assert "Every grant is in the register." in browser.get("aid.index").text
+    second = make.AidEntry(organisation=entry.organisation, scheme=entry.scheme, purpose="A course")
+    browser.send("aid.list_for_register", id=second.id)
+    assert "A course" in browser.get("aid.index").text
 
 
 def test_aid_from_others_is_not_ours_to_register(browser, make):

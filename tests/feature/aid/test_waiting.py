@@ -78,3 +78,12 @@ def test_earlier_aid_is_confirmed_as_it_was_read(
     assert "The list of aid has changed" in refused.text
     browser.press("aid.account", "All earlier aid is entered", slug=slug)
     assert "All of it is entered." in browser.get("aid.account", slug=slug).text
+
+
+def test_staff_are_not_asked_for_the_earlier_aid_of_their_own_company(browser, make, desk, stand):
+    company, insider = make.Organisation(), make.staff("programmes")
+    make.Affiliation(person=insider, organisation=company)
+    make.delegate(stand, "requested", organisation=company)
+    assert HISTORY in desk()
+    browser.sign_in(insider)
+    assert HISTORY not in desk()

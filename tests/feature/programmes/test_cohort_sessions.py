@@ -229,6 +229,7 @@ def test_a_cohort_is_not_shortened_to_end_before_a_session(browser, make, team, 
     make.CohortSession(cohort=cohort, starts_at=datetime(2040, 5, 1, 22, 30, tzinfo=UTC))
     cancelled_start = datetime(2040, 6, 1, 9, tzinfo=UTC)
     make.CohortSession(cohort=cohort, starts_at=cancelled_start, cancelled_at=days(-1))
+    make.CohortSession(starts_at=cancelled_start)  # of another cohort
     browser.sign_in(team)
     too_early = {"ends_on": "2040-05-01"}
     page = browser.fill("programmes.edit_cohort", too_early, id=cohort.id, expect=422)
@@ -386,3 +387,33 @@ def test_a_session_to_come_makes_it_no_dearer_to_let_companies_begin(browser, ma
 
     browser.sign_in(team)
     assert statements(1) == statements(0)
+
+
+def test_only_what_ended_with_a_cohort_comes_back_with_it(
+    browser, make, at, team, colleague, cohort, place
+):
+    cohort.held = 1
+    held, missed, coming, dropped = (
+        make.CohortSession(cohort=cohort, starts_at=days(day)) for day in (-3, 1, 20, 21)
+    )
+    dropped.cancelled_at = days(-1)
+    parted, following = (make.Mentoring(participation=place) for _mentor in range(2))
+    browser.sign_in(team)
+    browser.press("mentors.mentoring", "End", id=parted.id)
+    ending = {"reason": "The funding ends.", f"company_{place.id.hex}": "finishes"}
+    browser.fill("programmes.end_cohort", ending, id=cohort.id, move="complete")
+    at(days(2))
+    browser.sign_in(colleague)
+    browser.fill("programmes.reopen_cohort", {"reason": "Too early."}, id=cohort.id)
+    assert [each for each in (held, missed, coming, dropped) if each.cancelled_at] == [
+        missed, dropped,
+    ]  # fmt: skip
+    assert (bool(parted.ended_on), following.ended_on) == (True, None)
+
+
+def test_an_applicant_to_another_cohort_is_not_named_when_one_ends(browser, make, team, cohort):
+    make.Application(sent=True, organisation__display_name="Ravn Interactive")
+    browser.sign_in(team)
+    browser.fill("programmes.end_cohort", {"reason": "No money."}, id=cohort.id, move="cancel")
+    page = browser.get("programmes.manage_cohort", id=cohort.id)
+    assert "everybody concerned is told" in page.text

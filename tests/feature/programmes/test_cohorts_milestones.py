@@ -12,6 +12,7 @@ from portal.models import (
     Milestone,
     MilestoneState,
     ParticipationState,
+    Reminder,
     StaffGrant,
 )
 from portal.programmes import jobs
@@ -330,6 +331,7 @@ def test_a_reminder_comes_once_in_the_week_before_the_day(
     owner = make.colleague(company, "member", name="Jon Lie", email="jon@example.org")
     milestone.due_on, milestone.owner = DUE, owner
     milestone.created_at = datetime(2026, 1, 1, tzinfo=UTC)
+    session.add(Reminder(subject_id=make.Milestone().id, rule=queries.NEAR, sent_at=now))
     session.commit()
     at(now)
     for _ in range(2):
@@ -464,3 +466,17 @@ def test_namesakes_differ_by_what_the_reader_may_see(browser, make, team, page, 
     names = {option.text for option in options if "Kari Nes" in option.text}
     assert len(names) == 2
     assert (f"Kari Nes, {one.email}" in names) is is_staff
+
+
+def test_only_the_milestone_that_came_back_has_a_week_more(app, browser, make, place, manager):
+    edited, reopened = (
+        make.Milestone(participation=place, title=title) for title in ("Pitch", "Patent")
+    )
+    reopened.state = M.MISSED
+    browser.sign_in(manager)
+    browser.fill("programmes.edit_milestone", {"title": "A pitch"}, id=edited.id)
+    edited.due_on = days(-9).date()
+    browser.send("programmes.move_milestone", id=reopened.id, move="reopen")
+    with app.app_context():
+        jobs.miss_milestones()
+    assert edited.state is M.MISSED

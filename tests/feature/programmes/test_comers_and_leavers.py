@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import CohortSession, Participation
+from portal.models import CohortSession, FigureRequest, Participation
 from tests.factories.base import days
 from tests.feature.programmes.records import mails
 
@@ -72,6 +72,10 @@ def test_who_is_entered_after_a_session_was_ticked_is_not_both_absent_and_ticked
 def test_a_wrong_company_that_came_to_no_session_is_still_taken_out(
     browser, session, make, cohort, place
 ):
+    make.Milestone(participation=place, state="in_progress")
+    make.Mentoring(participation=place)
+    make.AidEntry(organisation=place.organisation, about_type="participation", about_id=place.id)
+    asked = make.FigureRequest(participation=place)
     wrong = take_in(browser, session, make, cohort)
     assert browser.get("programmes.end_participation", id=wrong.id).select("[name=by_mistake]")
     held = make.CohortSession(cohort=cohort, starts_at=days(-1))
@@ -80,6 +84,7 @@ def test_a_wrong_company_that_came_to_no_session_is_still_taken_out(
     mistake = {"reason": "Another was meant.", "by_mistake": "y"}
     browser.fill("programmes.end_participation", mistake, id=wrong.id)
     assert session.scalars(select(Participation)).all() == [place]
+    assert session.scalars(select(FigureRequest)).all() == [asked]
 
 
 def test_a_letter_sent_again_reaches_nobody_twice(browser, make, cohort, place, session):
@@ -117,3 +122,18 @@ def test_nobody_is_preselected_in_place_of_a_blocked_responsible_person(browser,
     liv.state = "blocked"
     browser.fill("programmes.name_responsible", id=place.id, expect=422)
     assert place.responsible_id == liv.id
+
+
+def test_what_other_companies_did_says_nothing_of_one_that_is_taken_in(
+    browser, session, make, cohort
+):
+    make.Application(call=make.Call(cohort=cohort), reviewed=True)
+    make.Organisation(display_name="Bris")
+    browser.fill("programmes.admit", {"organisation": "Bris", "reason": "Won."}, id=cohort.id)
+    first = session.scalars(select(Participation)).one()
+    browser.fill("programmes.end_participation", {"reason": "Closed."}, id=first.id)
+    second = take_in(browser, session, make, cohort)
+    assert "still being assessed" not in browser.get("programmes.cohort", id=cohort.id).text
+    browser.fill("programmes.end_participation", {"reason": "Moved."}, id=second.id)
+    facts = browser.get("programmes.participation", id=second.id).select_one("dl.facts")
+    assert facts.find("dt", string="How it came here").find_next("dd").text == "Agreed."

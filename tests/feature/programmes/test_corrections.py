@@ -126,7 +126,7 @@ def test_what_a_colleague_changed_meanwhile_is_not_dropped_unread(
 
 
 def test_files_of_a_correction_are_the_companys_until_it_is_sent(
-    browser, another_browser, session, sent, team
+    browser, another_browser, session, make, sent, team
 ):
     [old] = session.scalars(select(StoredFile.id))
     send_file(browser, sent, pdf(), "better.pdf")
@@ -139,10 +139,13 @@ def test_files_of_a_correction_are_the_companys_until_it_is_sent(
     assert "plan.pdf" in page.text
     assert "better.pdf" not in page.text
 
+    theirs = make.StoredFile(owner_type="correction", owner_id=make.Application(sent=True).id).id
+    browser.get("files.show", id=theirs, expect=404)
     browser.fill("programmes.send", {"confirm": "y"}, id=sent.id)
     another_browser.get("files.show", id=new)
     another_browser.get("files.show", id=old)
     assert "better.pdf" in another_browser.get("programmes.assess", id=sent.id).text
+    assert session.scalar(select(StoredFile.id).filter_by(id=theirs))
 
 
 def test_dropping_removes_the_files_that_were_never_sent_and_no_other(browser, session, sent):
@@ -192,6 +195,10 @@ def test_a_correction_that_is_not_sent_is_reminded_of_once(
     for answer in session.scalars(select(Answer)):
         answer.edited_at = today + timedelta(minutes=1)
     assert worker_comes(closes - timedelta(hours=25)) == []
+    other = make.Application(call=sent.call, sent=True)
+    make.Answer(application_id=other.id, edited_at=closes - timedelta(hours=23, minutes=1))
+    for each, rule in ((other, "correction"), (sent, "deadline-week")):
+        session.add(Reminder(subject_id=each.id, rule=rule, sent_at=today))
     told = worker_comes(closes - timedelta(hours=23))
     assert {recipient for recipient, _subject in told} == {founder.email, writer.email}
     assert worker_comes(closes - timedelta(hours=22)) == []

@@ -82,8 +82,12 @@ def test_the_mark_goes_when_the_page_is_saved_or_the_answer_is_another(
     answer = session.scalar(select(Answer))
     answer.source = "application"
     theirs = make.Answer(application_id=make.Application(call=call).id, source="application")
+    form_id = question(session, call, "short").form_version_id
+    page = make.Section(form_version_id=form_id, position=2)
+    make.Question(form_version_id=form_id, section_id=page.id, key="more")
+    unread = make.Answer(application_id=id, key="more", source="application")
     browser.fill("programmes.section", id=id, position=1)
-    assert (answer.source, theirs.source) == (None, "application")
+    assert (answer.source, theirs.source, unread.source) == (None, "application", "application")
     assert drafted(session, id)["short"] == "We dub."
 
 
@@ -100,6 +104,7 @@ def test_a_file_is_copied_and_stays_when_the_old_one_goes(
         application_id=earlier.id, number=2, form_version_id=earlier.revision.form_version_id,
         submitted_by_id=founder.id, answers={"file": str(old.id)}, submitted_at=SENT,
     )  # fmt: skip
+    make.Answer(application_id=earlier.id, key="file", value=str(old.id))
     id = begin(browser, call, founder)
     session.commit()
     with app.app_context():

@@ -388,3 +388,11 @@ def test_an_applicant_hears_that_a_correction_is_closed_early(browser, session, 
     browser.press("programmes.assess", "Close them now", id=reviewed.id)
     subjects = session.scalars(select(OutgoingMail.subject).order_by(OutgoingMail.id)).all()
     assert subjects[-1].endswith("cannot be corrected any more")
+
+
+def test_more_time_does_not_open_what_was_withdrawn(browser, make, call, company, team):
+    withdrawn = make.Application(call=call, organisation=company, sent=True, state="withdrawn")
+    browser.sign_in(team)
+    more = GIVEN | {"organisation": company.display_name, "until": typed(days(3))}
+    browser.fill("programmes.extensions", more, id=call.id)
+    assert withdrawn.state is ApplicationState.WITHDRAWN

@@ -49,3 +49,10 @@ def test_a_dropped_one_is_not_due_before_its_day(make, place, counted):
         make.Milestone(participation=place, due_on=days(day).date(), **dropped)
     make.Milestone(participation=place, due_on=days(20).date(), title="Another")
     assert counted() == (1, 1)
+
+
+def test_one_that_was_achieved_early_counts_though_its_company_left(browser, make, place, counted):
+    achieved = {"state": MilestoneState.ACHIEVED, "assessed_at": days(-1), "evidence": "Signed."}
+    make.Milestone(participation=place, due_on=days(20).date(), **achieved)
+    browser.fill("programmes.end_participation", {"reason": "Sold."}, id=place.id)
+    assert counted() == (1, 0)

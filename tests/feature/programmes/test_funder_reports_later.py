@@ -88,10 +88,14 @@ def test_aid_that_is_taken_back_from_an_older_report_is_told_once(
     enter(places[1], date(2025, 7, 1), cents=400_00)
     for day in (date(2025, 2, 28), date(2026, 1, 1)):  # in no earlier report
         enter(places[2], day)
+    enter(make.Participation(), spring, cents=900_00)  # of another programme
+    slip = enter(places[2], spring, cents=100_00)
+    enter(places[2], spring, kind=AidKind.REVERSED, cents=-100_00, reverses_id=slip.id)
     less, more, other = (place.organisation.display_name for place in places)
     text = " ".join(report_on("2026-01-01", "2026-03-31").split())
     assert f"{less} was given EUR 5,000 less in aid than an older report says." in text
     assert f"{more} was given EUR 700 more in aid" in text
+    assert "EUR 900" not in text
     assert f"{other} was given" not in text
     assert "older report" not in report_on("2026-04-01", "2026-06-30")
 
@@ -136,3 +140,18 @@ def test_a_draft_that_misses_a_change_of_older_aid_is_made_again(
     browser.fill("programmes.funder_report", FINAL, id=autumn.id)
     page = browser.fill("programmes.funder_report", FINAL, id=winter.id, expect=409)
     assert "Make it again, so that it says what has changed." in page.text
+
+
+def test_aid_is_a_change_only_if_a_report_to_the_same_funder_lacked_it(
+    app, browser, session, make, places
+):
+    programme = places[0].cohort.programme
+    for each, first in ((programme, "2025-07-01"), (make.Programme(), "2025-01-01")):
+        report = made(app, browser, session, each, from_on=first)
+        browser.fill("programmes.funder_report", FINAL, id=report.id)
+    made(app, browser, session, programme, to_on="2025-06-30")  # stays a draft
+    about = {"about_type": "participation", "about_id": places[0].id, "created_at": clock.now()}
+    for day in (date(2025, 3, 1), date(2025, 12, 1)):
+        make.AidEntry(organisation=places[0].organisation, granted_on=day, **about)
+    winter = made(app, browser, session, programme, from_on="2025-12-01", to_on="2026-03-31")
+    assert winter.content["older_aid"] == []

@@ -78,7 +78,9 @@ def test_an_answer_that_asks_back_waits_for_an_answer(browser, make, application
 def test_who_asked_hears_the_answer_beside_those_who_bind_and_lead(
     browser, session, make, application, team, founder, company
 ):
-    member, _silent = make.colleague(company, "member"), make.colleague(company, "member")
+    member, silent = make.colleague(company, "member"), make.colleague(company, "member")
+    another = make.Application(organisation=company, sent=True)
+    make.ApplicationMessage(application=another, author=silent, answer=True)
     browser.sign_in(member)
     write(browser, application, "When do we hear from you?")
     browser.sign_in(team)
@@ -297,3 +299,16 @@ def test_a_slip_does_not_hide_that_somebody_wrote_meanwhile(
     for text, status in ((slip, 422), ("Fine.", 422), ("Fine.", 302)):
         answers = {"text": text, "seen": page.select_one(f"{BOX} [name=seen]")["value"]}
         page = browser.send("programmes.messages", answers, id=application.id, expect=status)
+
+
+def test_a_note_and_talk_about_another_application_change_nothing_in_a_conversation(
+    browser, session, make, application, team, colleague, founder
+):
+    question = make.ApplicationMessage(application=application, author=team)
+    elsewhere = make.ApplicationMessage(author=colleague)
+    browser.sign_in(colleague)
+    browser.fill("programmes.assess", {"note": "Call their bank."}, form=NOTE, id=application.id)
+    browser.sign_in(founder)
+    write(browser, application, "Twelve.")
+    assert [to for to, _subject in mails(session)] == [team.email]
+    assert (bool(question.settled_at), elsewhere.settled_at) == (True, None)

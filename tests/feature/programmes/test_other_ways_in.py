@@ -157,6 +157,8 @@ def test_who_is_taken_in_after_its_offer_expired_has_accepted_a_place(
     app, browser, make, at, call, company, publish, counted, team
 ):
     make.Participation(organisation=company)  # in another cohort
+    make.Participation(cohort=call.cohort)
+    call.cohort.held = 1
     publish(Outcome.OFFER)
     at(days(call.offer_days + 2))
     with app.app_context():
@@ -166,6 +168,9 @@ def test_who_is_taken_in_after_its_offer_expired_has_accepted_a_place(
     browser.sign_in(team)
     browser.fill("programmes.admit", TAKEN_IN, id=call.cohort_id)
     assert counted("selection.accepted", "selection.withdrawn") == [1, 0]
+    make.Application(organisation=company, sent=True)  # for another cohort
+    make.Application(call=make.Call(cohort=call.cohort), sent=True)
+    assert counted("selection.accepted") == [1]
 
 
 @pytest.mark.parametrize(("outcome", "accepted"), [(Outcome.OFFER, 1), (Outcome.WAITLIST, 0)])

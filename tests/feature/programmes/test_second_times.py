@@ -74,9 +74,24 @@ def test_a_milestone_that_was_dropped_and_given_again_is_reported_once(
         title="Pitch", state=MilestoneState.ACHIEVED, assessed_at=in_2025(5), evidence="Held.",
         created_at=in_2025(3), **due,
     )  # fmt: skip
+    make.Milestone(title="Patent", created_at=in_2025(3))  # another company's
     browser.sign_in(team)
     report = made(app, browser, session, cohort.programme)
     [part] = [each for each in report.content["sections"] if each["key"] == "milestones"]
     assert [(row[1], row[3]) for row in part["rows"]] == [
         ("Patent", "dropped"), ("Pitch", "achieved"),
     ]  # fmt: skip
+
+
+@pytest.mark.both_databases
+def test_an_agreement_goes_only_to_who_is_in_its_cohort_and_has_signed_nothing(
+    browser, make, team, cohort
+):
+    waiting, elsewhere = make.Participation(cohort=cohort), make.Participation()
+    gone = make.Participation(cohort=cohort, state="terminated", left_on=days(-1).date())
+    browser.sign_in(team)
+    browser.fill("programmes.write_agreement", {"text_en": "We help."}, id=cohort.id)
+    first, waiting.signed_at = waiting.agreement, clock.now()
+    assert (first.number, elsewhere.agreement, gone.agreement) == (1, None, None)
+    browser.fill("programmes.write_agreement", {"text_en": "We help more."}, id=cohort.id)
+    assert waiting.agreement is first

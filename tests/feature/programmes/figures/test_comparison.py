@@ -74,3 +74,24 @@ def test_an_applicant_is_asked_in_each_of_five_years_and_then_no_more(
     asked_about = session.scalars(select(FigureRequest.as_of).order_by("as_of")).all()
     assert asked_about == [date(year, 3, 2) for year in range(2027, 2032)]
     assert [to for to, _subject in mails(session)] == [founder.email] * 5
+
+
+@pytest.mark.parametrize("second", ["agreed", "did not agree", "other programme", "other company"])
+def test_of_two_applications_that_were_turned_down_the_later_one_is_asked_about(
+    session, make, run_jobs, cohort, company, founder, second
+):
+    turned_down = {"sent": True, "state": ApplicationState.UNSUCCESSFUL}
+    first = make.Application(
+        call=make.Call(cohort=cohort, closed=True), organisation=company, lead_id=founder.id,
+        figures_agreed_at=days(-400), ended_at=days(-370), **turned_down,
+    )  # fmt: skip
+    make.Application(
+        call=make.Call() if second == "other programme" else make.Call(cohort=cohort),
+        organisation=make.Organisation() if second == "other company" else company,
+        figures_agreed_at=None if second == "did not agree" else days(-30),
+        ended_at=days(-10), **turned_down,
+    )  # fmt: skip
+    make.Participation(cohort=cohort)
+    run_jobs()
+    asked = session.scalars(select(FigureRequest).filter_by(application_id=first.id)).all()
+    assert len(asked) == (0 if second == "agreed" else 1)

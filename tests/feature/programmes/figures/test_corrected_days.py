@@ -176,3 +176,18 @@ def test_an_older_form_does_not_undo_the_day_that_a_colleague_corrected(browser,
     for _press in range(2):
         browser.send(PAGE, again, id=left.id)
     assert (left.joined_on, left.left_on) == (date(2026, 3, 2), date(2026, 5, 1))
+
+
+def test_an_earlier_last_day_takes_back_nothing_that_another_company_is_asked(browser, make, left):
+    theirs = make.FigureRequest(participation__cohort=left.cohort, as_of=date(2026, 6, 9))
+    browser.fill(PAGE, {"left_on": "2026-04-20"}, id=left.id)
+    assert theirs.state is FigureRequestState.OPEN
+
+
+def test_of_two_requests_since_its_true_last_day_the_newer_is_about_its_end(browser, make, left):
+    asked = [
+        make.FigureRequest(participation=left, moment=FigureMoment.DURING, months=n, as_of=day)
+        for n, day in ((1, date(2026, 5, 25)), (2, date(2026, 6, 2)))
+    ]
+    browser.fill(PAGE, {"left_on": "2026-05-20"}, id=left.id)
+    assert [each.moment for each in asked] == [FigureMoment.DURING, FigureMoment.END]

@@ -202,11 +202,13 @@ def test_consent_that_is_taken_back_ends_the_letters_of_an_earlier_application(
             organisation=company, lead_id=founder.id, sent=True, state="unsuccessful",
             figures_agreed_at=clock.now(),
         )  # fmt: skip
+    elsewhere = make.Application(organisation=company, sent=True, figures_agreed_at=clock.now())
     browser.sign_in(founder, now=clock.now())
     browser.send("programmes.take_back_figures", id=newest.id)
     later(2027, 4, 2)
     run_jobs()
     assert session.scalars(select(FigureRequest)).all() == []
+    assert elsewhere.figures_agreed_at, "to another programme"
 
 
 @pytest.fixture
@@ -312,3 +314,17 @@ def test_a_company_that_is_put_back_on_the_waiting_list_is_not_chased_for_figure
         later(2026, 3, day)
         run_jobs()
     assert mails(session) == before
+
+
+def test_a_company_that_was_not_reached_stays_so_until_it_answers_itself(
+    session, make, company, place, later, run_jobs
+):
+    unreachable = {"state": "waived", "fate": "unreachable"}
+    make.FigureRequest(participation=place, as_of=date(2026, 3, 2), **unreachable)
+    june = {"as_of": date(2026, 6, 1), "due_on": date(2026, 12, 1)}
+    make.FigureRequest(state="accepted", answered_at=clock.now(), **june)
+    make.FigureRequest(participation__organisation=company, **june)
+    later(2026, 8, 31)
+    run_jobs()
+    end = select(FigureRequest.fate).filter_by(participation_id=place.id, moment="end")
+    assert session.scalars(end).one() == "unreachable"

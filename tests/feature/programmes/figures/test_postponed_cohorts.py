@@ -13,6 +13,7 @@ from portal.models import (
     ParticipationState,
     StartRule,
 )
+from tests.factories.base import days
 from tests.feature.programmes.records import mails
 from tests.feature.programmes.test_start_requirements import lines
 
@@ -34,7 +35,13 @@ def test_companies_and_open_offers_hear_of_the_new_day(browser, session, make, p
     application = make.Application(
         call=make.Call(closed=True, cohort=planned), organisation=other, sent=True, state="offered"
     )
-    make.Offer(application=application)
+    offer = make.Offer(application=application)
+    make.colleague(make.Offer().application.organisation, "administrator")  # for another cohort
+    declined = make.Application(call=application.call, sent=True, state="declined")
+    make.Offer(
+        application=declined, agreement=offer.agreement, state="declined", answered_at=days(0)
+    )
+    make.colleague(declined.organisation, "administrator")
     browser.fill("programmes.edit_cohort", AUTUMN, id=planned.id)
     subject = "“Spring cohort” has a new first day: 1 September 2026"
     assert sorted(mails(session)) == sorted([(founder.email, subject), (applicant.email, subject)])
@@ -166,3 +173,33 @@ def test_companies_and_open_offers_hear_of_a_new_last_day(
         browser.fill("programmes.edit_cohort", {"ends_on": str(sooner)}, id=cohort.id)
     subject = f"“Spring cohort” has a new last day: {sooner.day} {sooner:%B %Y}"
     assert sorted(mails(session)) == sorted([(founder.email, subject), (applicant.email, subject)])
+
+
+def test_a_milestone_that_was_moved_handed_in_or_is_of_another_cohort_keeps_its_day(
+    browser, make, planned, place
+):
+    make.MilestoneTemplate(programme_id=planned.programme_id, title="Pitch", days_after=30)
+    pitch = {"title": "Pitch", "due_on": date(2026, 4, 1)}
+    staying = [
+        make.Milestone(participation=place, title="Pitch", due_on=date(2026, 4, 8)),
+        make.Milestone(participation__cohort=planned, state="submitted", evidence="Held.", **pitch),
+        make.Milestone(participation__cohort__programme=planned.programme, **pitch),
+    ]
+    browser.fill("programmes.edit_cohort", AUTUMN, id=planned.id)
+    assert [each.due_on.month for each in staying] == [4, 4, 4]
+
+
+def test_new_days_take_back_no_figures_of_other_cohorts_or_of_who_has_left(
+    browser, make, team, cohort, figure_request
+):
+    left = make.Participation(cohort=cohort, state="terminated", left_on=date(2026, 3, 2))
+    make.FigureRequest(participation__cohort=cohort, as_of=date(2026, 3, 2), state="waived")
+    staying = [
+        make.FigureRequest(as_of=date(2026, 3, 2)),
+        make.FigureRequest(moment="end", as_of=date(2026, 9, 1)),
+        make.FigureRequest(participation=left, moment="end", as_of=left.left_on),
+    ]
+    browser.sign_in(team)
+    browser.fill("programmes.edit_cohort", AUTUMN, id=cohort.id)
+    assert figure_request.state == "waived"
+    assert [each.state for each in staying] == ["open"] * 3

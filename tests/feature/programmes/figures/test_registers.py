@@ -58,6 +58,9 @@ def test_the_accounts_of_the_year_stand_there_and_are_only_confirmed(
     browser, session, company, link
 ):
     session.add(accounts(company, datetime(2026, 3, 1, tzinfo=UTC), turnover=1_200_000))
+    of_group = accounts(company, datetime(2026, 3, 1, tzinfo=UTC), turnover=9_000_000)
+    of_group.of_group, of_group.last_on = True, date(2026, 1, 31)
+    session.add(of_group)
     page = browser.get("figures.answer", token=link)
     assert page.select_one("#figure_turnover")["value"] == "1,200,000"
     assert "1,200,000 (Regnskapsregisteret 2025)" in page.text
@@ -312,6 +315,7 @@ def test_a_silent_company_that_is_gone_counts_as_closed(
         known = record(each, datetime(2026, 3, 20, tzinfo=UTC))
         known.deleted_on = date(2026, 3, 15)
         session.add(known)
+    make.FigureRequest(as_of=date(2026, 3, 20), due_on=date(2026, 12, 1))
     for day in ((2026, 3, 25), (2026, 4, 1), (2026, 8, 31)):
         later(*day)
         run_jobs()

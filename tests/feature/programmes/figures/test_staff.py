@@ -457,6 +457,7 @@ def test_a_colleague_who_took_over_and_is_blocked_has_no_link_and_gets_no_remind
     browser, session, make, later, run_jobs, link, company, founder
 ):
     per = make.colleague(company, "member")
+    make.Person(state=PersonState.BLOCKED)
     browser.fill("figures.hand_over", {"email": per.email}, token=link)
     theirs = newest_link(session)
     per.state = PersonState.BLOCKED

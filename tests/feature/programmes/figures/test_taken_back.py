@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
+from portal.core import clock
 from portal.models import CompanyFate, FigureMoment, FigureRequest, FigureRequestState
 from tests.feature.programmes.figures.request_steps import newest_link
 from tests.feature.programmes.records import mails
@@ -27,6 +28,7 @@ def test_a_closure_of_the_wrong_company_is_undone_in_its_other_programmes_too(
         participation=make.Participation(organisation=company), moment=FigureMoment.END,
         as_of=date(2026, 3, 1),
     )  # fmt: skip
+    closed = make.FigureRequest(state=FigureRequestState.WAIVED, fate=CompanyFate.CLOSED)
     browser.sign_in(team)
     wrong = {"fate": "closed", "source_note": "By telephone"}
     browser.fill("programmes.enter_figures", wrong, id=figure_request.id)
@@ -34,6 +36,7 @@ def test_a_closure_of_the_wrong_company_is_undone_in_its_other_programmes_too(
     browser.press("programmes.figure_request", "Ask again", id=figure_request.id)
     for each in (figure_request, other):
         assert (each.state, each.fate) == (FigureRequestState.OPEN, None)
+    assert closed.fate is CompanyFate.CLOSED, "another company"
 
 
 def test_staff_read_when_a_letter_reaches_nobody(browser, session, team, founder, figure_request):
@@ -78,7 +81,7 @@ def test_a_forgotten_tick_counts_when_the_form_is_sent_again(browser, session, l
 @pytest.mark.both_databases
 @pytest.mark.parametrize(("end_is_first", "status"), [(True, 302), (False, 422)])
 def test_a_quarter_that_is_asked_again_takes_no_grant_that_the_end_has_counted(
-    browser, session, team, quarterly_grants, later, run_jobs, end_is_first, status
+    browser, session, make, team, grants, quarterly_grants, later, run_jobs, end_is_first, status
 ):
     def answer_end():
         browser.fill("figures.answer", grant | {"figure_employees": "3"}, token=of_end)
@@ -101,5 +104,17 @@ def test_a_quarter_that_is_asked_again_takes_no_grant_that_the_end_has_counted(
     of_quarter = newest_link(session)
     if not end_is_first:
         answer_end()
+    theirs = make.FigureRequest(
+        as_of=date(2026, 7, 1), figures=[grants], state="accepted", answered_at=clock.now()
+    )
+    make.FigureValue(request=theirs, figure=grants, hundredths=0)
     page = browser.fill("figures.answer", grant, token=of_quarter, expect=status)
     assert ("covers these months too" in page.text) is not end_is_first
+
+
+def test_a_figure_that_was_put_aside_is_not_asked(browser, session, team, place, run_jobs):
+    browser.sign_in(team)
+    browser.press("programmes.figures", "Ask no more Turnover")
+    run_jobs()
+    [asked] = session.scalars(select(FigureRequest))
+    assert [each.key for each in asked.figures] == ["employees", "grants_raised"]

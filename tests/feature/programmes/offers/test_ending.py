@@ -13,6 +13,7 @@ from portal.models import (
     OutgoingMail,
     Participation,
     ParticipationState,
+    Reminder,
 )
 from portal.programmes import jobs
 from portal.programmes.queries.cohorts import miscounts
@@ -75,7 +76,9 @@ def test_reminders_of_an_offer_go_out_when_its_end_is_near(
         assert subject.startswith("Answer by Tuesday 31 March 2026 at 12:00")
 
 
-def test_each_reminder_comes_once(app, session, offer, at):
+def test_each_reminder_comes_once(app, session, make, offer, at):
+    other = make.Offer(expires_at=ENDS + timedelta(days=30))
+    session.add(Reminder(subject_id=other.id, rule="offer-days", sent_at=BEFORE))
     session.commit()
     for left in (timedelta(days=4), timedelta(days=3), timedelta(days=1), timedelta(hours=2)):
         at(ENDS - left)

@@ -25,6 +25,7 @@ def test_who_waits_for_another_cohort_is_not_the_next(browser, make, first):
 
 def test_a_place_on_the_list_counts_nobody_of_another_cohort(browser, make, first, founder):
     make.Application(waiting_rank=1, **WAITS)
+    make.Application(call=first.call, sent=True, state=ApplicationState.ACCEPTED, waiting_rank=1)
     browser.sign_in(founder)
     page = browser.get("programmes.application", id=first.id)
     assert page.find("dt", string="Place on the waiting list").find_next("dd").text == "1"

@@ -242,3 +242,16 @@ def test_who_stops_being_next_at_that_moment_is_not_offered_the_place_without_a_
     form = OpenForm(browser, "programmes.promote", {}, id=application.id)
     said = form.refusal(meanwhile=lambda: waiting(make, call, "Aurora", 1))
     assert said == "Somebody else is next on the waiting list. Write why you pass them over."
+
+
+def test_other_companies_and_cohorts_stay_as_they_are_when_one_waits_again(
+    browser, make, call, agreement, taken_in
+):
+    elsewhere = make.Application(
+        organisation=taken_in.organisation, sent=True, state="waitlisted", waiting_rank=1
+    )
+    for name, cohort_id in (("Brim", elsewhere.call.cohort_id), ("Dis", call.cohort_id)):
+        browser.fill("programmes.admit", {"organisation": name, "reason": "Room."}, id=cohort_id)
+    browser.fill("programmes.end_participation", AGAIN, id=taken_in.id)
+    assert listed(browser, call) == ["Aurora", "Brim", "Brim"]
+    assert elsewhere.state is ApplicationState.ACCEPTED

@@ -263,12 +263,13 @@ def test_who_is_late_is_reminded_once(app, session, make, read):
     ann = make.Person(name="Ann", email="ann@example.org")
     reviewer = make.Reviewer(stage=read.stage, person=ann)
     make.Review(reviewer=reviewer, application=scored.application, revision=scored.revision)
+    session.add(Reminder(subject_id=reviewer.id, rule="reviews-week", sent_at=days(-4)))
     session.commit()
     for _round in range(2):
         with app.app_context():
             jobs.REGISTRY["reviews.remind"]()
     assert session.scalars(select(OutgoingMail.recipient)).all() == ["ann@example.org"]
-    assert session.scalars(select(Reminder.rule)).all() == ["reviews-day"]
+    assert sorted(session.scalars(select(Reminder.rule))) == ["reviews-day", "reviews-week"]
 
 
 def test_a_later_deadline_repeats_only_its_own_reminders_that_are_yet_to_come(

@@ -125,3 +125,17 @@ def test_nobody_is_promised_that_the_team_reads_blind(browser, make, team, revie
     assert promise not in browser.get("programmes.accept_reviewing", id=of_team.id).text
     assert "see who applied, even as reviewers" in page.text
     assert "To keep this stage blind" in page.text
+
+
+def test_a_question_is_not_opened_by_a_draft_or_by_another_call(browser, session, make, reviewer):
+    draft = make.FormVersion(call=reviewer.stage.call, number=2, state="draft", published_at=None)
+    for form in (draft, make.FormVersion(number=2)):
+        section = make.Section(form_version_id=form.id)
+        make.Question(
+            form_version_id=form.id, section_id=section.id, key="short", for_blind_reviewers=True
+        )
+    review = session.scalars(select(Review)).one()
+    review.independent_since = review.created_at
+    browser.sign_in(reviewer.person)
+    page = browser.get("programmes.review", id=review.id).text
+    assert ("For everybody." in page, "Serval" in page) == (True, False)

@@ -26,9 +26,18 @@ def test_the_time_of_who_is_turned_down_is_free_again(
     assert time.application_id is None
 
 
-def test_who_has_reviews_to_write_hears_that_the_call_is_cancelled(browser, session, team, read):
+def test_who_has_reviews_to_write_hears_that_the_call_is_cancelled(
+    browser, session, make, team, read
+):
     owed, done = read("Alfa", 50.0, 60.0)
     owed.state, owed.submitted_at, owed.score = ReviewState.ASSIGNED, None, None
+    elsewhere = make.Reviewer()
+    theirs = make.Application(call=elsewhere.stage.call, stage=elsewhere.stage, reviewed=True)
+    sent = make.ApplicationRevision(
+        application_id=theirs.id, form_version_id=make.questions(theirs.call).id,
+        submitted_by_id=team.id,
+    )  # fmt: skip
+    make.Review(reviewer=elsewhere, application=theirs, revision=sent)
     browser.sign_in(team)
     why = {"reason": "There is no money for it this year."}
     browser.fill("programmes.cancel_call", why, id=read.stage.call_id)

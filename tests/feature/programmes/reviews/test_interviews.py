@@ -164,3 +164,22 @@ def test_times_that_were_there_already_are_said_to_be(browser, read, invited, nu
     page = browser.open("GET", browser.response.location)
     assert "offered only once" in page.text
     assert ("The times are open" in page.text) is (number == "3")
+
+
+def test_times_are_offered_and_taken_within_one_stage(browser, session, make, read, invited):
+    [(application, founder), (other, rival)] = invited
+    for time, row in zip(session.scalars(select(InterviewTime)), (application, other), strict=True):
+        time.application_id = row.id
+    late, gone = (read(name, 50.0)[0].application for name in ("Gamma", "Delta"))
+    gone.state = "withdrawn"
+    waiting, _gone = (make.colleague(row.organisation, "administrator") for row in (late, gone))
+    elsewhere = make.CallStage(kind="interview")
+    browser.fill("programmes.interview_times", TIMES, id=elsewhere.id)
+    browser.fill("programmes.interview_times", TIMES | {"number": "3"}, id=read.stage.id)
+    told = session.scalars(select(OutgoingMail.recipient)).all()
+    assert sorted(told) == sorted([founder.email, rival.email, waiting.email])
+    theirs = session.scalar(select(InterviewTime).filter_by(stage_id=elsewhere.id))
+    browser.sign_in(waiting)
+    answer = {"time_id": str(theirs.id)}
+    browser.send("programmes.take_interview_time", answer, id=late.id, expect={404, 422})
+    assert theirs.application_id is None

@@ -128,6 +128,7 @@ def test_an_upheld_conflict_holds_when_the_applicant_begins_again(
 ):
     call, first, reviewer = read.stage.call, case.application, case.review.reviewer
     call.closes_at = days(2)
+    make.ConflictOfInterest(application=make.Application(sent=True))  # in another call
     browser.sign_in(reviewer.person)
     browser.fill("programmes.ties", {"kind": "family", "note": "My sister"}, id=case.review.id)
     browser.sign_in(team)
@@ -266,3 +267,15 @@ def test_and_takes_back_what_that_account_agreed_on_and_approved(
     browser.sign_in(colleague)
     browser.press("programmes.reviewers", "May not read it", id=read.stage.id)
     assert (decision.state, session.scalars(select(StageResult.score)).one()) == ("revoked", 35)
+
+
+def test_a_conflict_with_one_applicant_is_not_copied_to_another(
+    browser, session, make, read, case, company, founder
+):
+    read.stage.call.closes_at = days(2)
+    conflict = make.ConflictOfInterest(application=case.application)
+    draft = make.Application(call=read.stage.call, organisation=company)
+    make.Answer(application_id=draft.id)
+    browser.sign_in(founder)
+    browser.fill("programmes.send", {"confirm": "y"}, id=draft.id)
+    assert session.scalars(select(ConflictOfInterest)).all() == [conflict]

@@ -191,6 +191,9 @@ def test_who_approves_reads_of_a_tie_and_of_a_review_without_a_score(
     browser.fill("programmes.accept_reviewing", ties, id=case.review.reviewer_id)
     browser.sign_in(colleague)
     assert "conflict of interest" in browser.get("programmes.approve_decision", id=decision.id).text
+    browser.send("programmes.clear_conflict", id=session.scalar(select(ConflictOfInterest.id)))
+    page = browser.get("programmes.approve_decision", id=decision.id)
+    assert "conflict of interest" not in page.text
 
 
 @pytest.mark.both_databases
@@ -257,3 +260,30 @@ def test_a_tie_by_legal_name_is_found_beside_an_unconfirmed_namesake(browser, se
     browser.fill("programmes.accept_reviewing", ties, id=case.review.reviewer_id)
     browser.get("programmes.review", expect=302, id=case.review.id)
     assert session.scalars(select(ConflictOfInterest)).one().state == "open"
+
+
+def test_a_tie_is_stored_beside_those_of_other_readers_and_applications(
+    browser, session, make, read, case
+):
+    reader = case.review.reviewer.person
+    make.ConflictOfInterest(application=case.application)
+    make.ConflictOfInterest(application=read("Beta", 50.0)[0].application, person=reader)
+    browser.sign_in(reader)
+    browser.fill("programmes.ties", {"kind": "family", "note": "My sister"}, id=case.review.id)
+    told = select(ConflictOfInterest.note).filter_by(application=case.application, person=reader)
+    assert session.scalars(told).all() == ["My sister"]
+
+
+def test_a_tie_that_is_named_after_the_decision_is_not_judged(browser, session, team, read, case):
+    reader = case.review.reviewer.person
+    browser.sign_in(reader)
+    browser.fill("programmes.ties", {"kind": "business", "note": "Met once"}, id=case.review.id)
+    conflict = session.scalars(select(ConflictOfInterest)).one()
+    browser.sign_in(team)
+    browser.send("programmes.clear_conflict", id=conflict.id)
+    other = read("Beta", 50.0)[0].application
+    case.application.state = other.state = "unsuccessful"
+    browser.sign_in(reader)
+    ties = {"ties": "Alfa Marine\nBeta", "confidential": "y"}
+    browser.fill("programmes.accept_reviewing", ties, id=case.review.reviewer_id)
+    assert session.scalars(select(ConflictOfInterest.state)).all() == ["cleared"]

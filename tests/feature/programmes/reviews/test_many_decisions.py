@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import ApplicationDecision, ApplicationState, DecisionState
+from portal.models import ApplicationDecision, ApplicationState, DecisionState, Review
 from tests.factories.base import days
 
 
@@ -206,3 +206,19 @@ def test_a_no_to_one_applicant_does_not_quote_reviews_that_are_empty(browser, ma
     )
     page = browser.fill("programmes.prepare_decision", words, id=id, expect=422)
     assert "Reviewers wrote nothing for this applicant." in page.text
+
+
+def test_feedback_and_score_come_from_what_counts_in_the_stage(browser, session, make, team, read):
+    [earlier] = read("Alfa", 40.0)
+    earlier.feedback, application = "From the first round.", earlier.application
+    application.stage = last = make.CallStage(call=read.stage.call, position=2)
+    about = {"application": application, "revision": earlier.revision, "submitted_at": days(0)}
+    for state, feedback in (("submitted", "Sell more."), ("void", "Taken away.")):
+        make.Review(reviewer__stage=last, state=state, feedback=feedback, score=90.0, **about)
+    result = make.StageResult(application=application, stage=last)
+    read.update(session.scalar(select(Review).filter_by(feedback="Sell more.")))
+    browser.sign_in(team)
+    words = {"outcome": "unsuccessful", "feedback": "[reviews]"}
+    browser.fill("programmes.prepare_decision", words, id=application.id)
+    assert session.scalar(select(ApplicationDecision.feedback)) == "Sell more."
+    assert (result.score, result.reviews) == (90, 1)

@@ -118,6 +118,8 @@ def test_a_line_without_ones_own_company_says_so(browser, make, team, read):
     page = browser.get("programmes.stage", id=read.stage.id, places=1)
     assert "may lie too low" in page.text
     assert "Alfa" not in page.main.text
+    review.application.state = ApplicationState.WITHDRAWN
+    assert "may lie too low" not in browser.get("programmes.stage", id=read.stage.id, places=1).text
 
 
 def test_an_application_that_has_its_answer_is_not_on_the_agenda(browser, session, team, read):

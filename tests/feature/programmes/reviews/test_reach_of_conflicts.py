@@ -106,3 +106,17 @@ def test_sharing_out_warns_only_of_applications_that_it_names(browser, make, rea
     text = browser.get("programmes.share_out", id=read.stage.id).text
     assert "Gets now: 2" in text
     assert not [words for words in ("Alfa", "lack some", "knows the trade") if words in text]
+
+
+def test_staff_do_not_read_who_has_ties_to_their_own_company(browser, make, read, review, team):
+    make.ConflictOfInterest(application=review.application, person__name="Eva Lund")
+    assert "Eva Lund" in browser.get("programmes.reviewers", id=read.stage.id).text
+    make.Affiliation(person=team, organisation=review.application.organisation)
+    assert "Eva Lund" not in browser.get("programmes.reviewers", id=read.stage.id).text
+
+
+def test_who_is_released_takes_no_review_of_another_along(browser, make, read, review):
+    about = {"application": review.application, "revision": review.revision}
+    left, other = (make.Review(reviewer=each, **about) for each in read.reviewers[1:])
+    browser.press("programmes.reviewers", f"Release {left.reviewer.person.name}", id=read.stage.id)
+    assert (left.state, other.state) == (ReviewState.VOID, ReviewState.ASSIGNED)

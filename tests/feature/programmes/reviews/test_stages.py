@@ -235,3 +235,26 @@ def test_no_criterion_comes_or_goes_once_a_review_is_in(browser, session, make, 
     browser.send("programmes.rubric", TEAM, id=read.stage.id, expect=409)
     browser.send("programmes.remove_scored", id=scored.id, expect=409)
     assert session.scalars(select(RubricCriterion)).all() == [scored]
+
+
+def test_a_stage_that_no_decision_leads_into_is_removed(browser, make, team, read):
+    following = make.CallStage(call=read.stage.call, position=2)
+    alfa, beta = (read(name, 90.0)[0].application for name in ("Alfa", "Beta"))
+    make.ApplicationDecision(application=alfa, outcome="unsuccessful")
+    make.ApplicationDecision(application=beta, outcome="advance", state="revoked")
+    browser.sign_in(team)
+    browser.send("programmes.remove_stage", id=following.id, expect=302)
+
+
+def test_only_who_read_for_this_programme_and_is_not_asked_yet_can_be_ticked(
+    browser, make, team, read
+):
+    free, released, blocked = (each.person for each in read.reviewers)
+    blocked.state = "blocked"
+    make.Reviewer(stage=read.stage, invited=True)
+    make.Reviewer()  # for another programme
+    stage = make.CallStage(call=make.Call(programme=read.stage.call.programme))
+    make.Reviewer(stage=stage, person=released, state="released")
+    browser.sign_in(team)
+    boxes = browser.get("programmes.reviewers", id=stage.id).select("input[name=earlier]")
+    assert {box["value"] for box in boxes} == {str(free.id), str(released.id)}
