@@ -281,12 +281,17 @@ def propagate_closure(
 
 
 def ask_elsewhere(request: FigureRequest, *, now: datetime) -> None:
-    """Undo a mistaken closure or sale on the company's other requests; reopen the recent ones."""
+    """Undo a mistaken closure or sale on the company's other requests; reopen the recent ones.
+
+    What was asked long before got its answer from another request, and keeps it.
+    """
+    is_near = FigureRequest.as_of >= request.as_of - STILL_ASKED
     others = select(FigureRequest).where(
         FigureRequest.organisation_id == request.organisation_id,
         FigureRequest.id != request.id,
         FigureRequest.state == FigureRequestState.WAIVED,
         FigureRequest.fate.in_(OVER),
+        is_near | (FigureRequest.created_at >= request.created_at),
     )
     for each in db.session.scalars(others.with_for_update()):
         each.fate = None

@@ -1,6 +1,6 @@
 """What staff put aside or entered by mistake is asked for again."""
 
-from datetime import date
+from datetime import UTC, date, datetime
 
 import pytest
 from sqlalchemy import select
@@ -118,3 +118,20 @@ def test_a_figure_that_was_put_aside_is_not_asked(browser, session, team, place,
     run_jobs()
     [asked] = session.scalars(select(FigureRequest))
     assert [each.key for each in asked.figures] == ["employees", "grants_raised"]
+
+
+def test_a_closure_that_is_undone_leaves_a_sale_of_years_ago(
+    browser, make, team, company, figure_request
+):
+    then = datetime(2023, 6, 1, 9, tzinfo=UTC)
+    sold = {"participation__organisation": company, "moment": "end", "as_of": date(2023, 6, 1)}
+    make.FigureRequest(state="accepted", fate="sold", answered_at=then, created_at=then, **sold)
+    elsewhere = make.FigureRequest(state="waived", fate="sold", created_at=then, **sold)
+    browser.sign_in(team)
+    wrong = {"fate": "closed", "source_note": "By telephone"}
+    browser.fill("programmes.enter_figures", wrong, id=figure_request.id)
+    entered_late = make.FigureRequest(
+        participation__organisation=company, as_of=date(2025, 9, 1), state="waived", fate="closed"
+    )
+    browser.press("programmes.figure_request", "Ask again", id=figure_request.id)
+    assert (elsewhere.fate, entered_late.fate) == (CompanyFate.SOLD, None)
