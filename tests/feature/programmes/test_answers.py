@@ -243,3 +243,19 @@ def test_a_choice_that_a_new_version_lacks_reads_as_not_answered(
     page = browser.get("programmes.send", id=draft.id)
     assert page.select_one(".facts dd").text == "Not answered"
     assert "0 of 1 question answered." in page.text
+
+
+def test_the_timeline_tells_of_each_helper_with_each_application_once_an_hour(
+    browser, session, make, team
+):
+    second = make.staff("programmes")
+    call = make.questions(make.Call()).call
+    one, other = (make.Application(call=call) for _company in range(2))
+    for helper, draft in ((team, one), (team, one), (team, other), (second, one)):
+        browser.sign_in(helper)
+        words = {"answer_short": f"Answer {session.query(AuditEvent).count()}"}
+        browser.fill("programmes.section", words, id=draft.id, position=1)
+    told = session.scalars(select(AuditEvent).filter_by(subject_type="application").order_by("seq"))
+    assert [(each.actor_id, each.subject_id) for each in told] == [
+        (team.id, one.id), (team.id, other.id), (second.id, one.id),
+    ]  # fmt: skip

@@ -33,7 +33,9 @@ def redrafted(browser, session, make, team):
     return of
 
 
-def test_an_amount_that_was_asked_keeps_its_currency(browser, redrafted):
+def test_an_amount_that_was_asked_keeps_its_currency(browser, session, make, redrafted):
+    make.questions(make.Call(), "amount")
+    session.scalars(select(Question)).one().unit = "EUR"  # in another call
     question = redrafted("amount")
     page = browser.fill("programmes.edit_question", {"currency": "EUR"}, id=question.id, expect=422)
     assert "may have answered in this currency" in page.text

@@ -417,3 +417,14 @@ def test_an_applicant_to_another_cohort_is_not_named_when_one_ends(browser, make
     browser.fill("programmes.end_cohort", {"reason": "No money."}, id=cohort.id, move="cancel")
     page = browser.get("programmes.manage_cohort", id=cohort.id)
     assert "everybody concerned is told" in page.text
+
+
+def test_an_applicant_whose_only_reader_is_blocked_is_named_when_a_cohort_ends(
+    browser, make, team, cohort, company, founder
+):
+    make.Application(call=make.Call(cohort=cohort), organisation=company, sent=True)
+    founder.state = "blocked"
+    browser.sign_in(team)
+    browser.fill("programmes.end_cohort", {"reason": "No money."}, id=cohort.id, move="cancel")
+    page = browser.get("programmes.manage_cohort", id=cohort.id)
+    assert "everybody concerned is told" not in page.text

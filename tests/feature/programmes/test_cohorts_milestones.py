@@ -480,3 +480,13 @@ def test_only_the_milestone_that_came_back_has_a_week_more(app, browser, make, p
     with app.app_context():
         jobs.miss_milestones()
     assert edited.state is M.MISSED
+
+
+def test_a_milestone_that_was_dropped_can_be_planned_again(browser, session, place, manager):
+    words = {"title": "Pitch", "due_on": str(days(70).date())}
+    browser.sign_in(manager)
+    for _time in range(2):
+        browser.fill("programmes.plan_milestone", words, id=place.id)
+        id = session.scalar(select(Milestone.id).filter_by(state=M.PLANNED))
+        browser.fill("programmes.drop_milestone", {"reason": "Not yet."}, id=id)
+    assert session.query(Milestone).count() == 2

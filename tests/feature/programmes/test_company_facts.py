@@ -175,3 +175,12 @@ def test_an_option_in_norwegian_alone_is_chosen_for_who_reads_english(session, c
     session.commit()
     section()
     assert session.scalar(select(Answer.value).filter_by(key="kind")) == "ny"
+
+
+def test_a_membership_that_ran_out_is_not_filled_in(browser, session, make, company, section):
+    make.MembershipPeriod(
+        membership__organisation=company, from_on=date(2020, 1, 1), to_on=date(2020, 12, 31)
+    )
+    session.scalar(select(Question).filter_by(key="idea")).fact = CompanyFact.MEMBERSHIP
+    section()
+    assert "idea" not in session.scalars(select(Answer.key)).all()

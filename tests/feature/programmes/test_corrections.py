@@ -139,8 +139,11 @@ def test_files_of_a_correction_are_the_companys_until_it_is_sent(
     assert "plan.pdf" in page.text
     assert "better.pdf" not in page.text
 
-    theirs = make.StoredFile(owner_type="correction", owner_id=make.Application(sent=True).id).id
-    browser.get("files.show", id=theirs, expect=404)
+    rival = make.Application(sent=True)
+    theirs = make.StoredFile(owner_type="correction", owner_id=rival.id).id
+    another_browser.sign_in(make.colleague(rival.organisation, "administrator"))
+    another_browser.get("files.show", id=new, expect=404)
+    another_browser.sign_in(team)
     browser.fill("programmes.send", {"confirm": "y"}, id=sent.id)
     another_browser.get("files.show", id=new)
     another_browser.get("files.show", id=old)

@@ -396,3 +396,4 @@ def test_more_time_does_not_open_what_was_withdrawn(browser, make, call, company
     more = GIVEN | {"organisation": company.display_name, "until": typed(days(3))}
     browser.fill("programmes.extensions", more, id=call.id)
     assert withdrawn.state is ApplicationState.WITHDRAWN
+    assert "You were ill." not in browser.get("programmes.assess", id=withdrawn.id).text

@@ -5,6 +5,7 @@ from sqlalchemy import select
 
 from portal.models import ApplicationMessage, ApplicationState, OutgoingMail, PersonState
 from tests.feature.programmes.records import actions, mails
+from tests.support.own_data import in_copy
 from tests.support.statements import recorded_statements
 
 BOX = "#messages form[action$=messages]"
@@ -312,3 +313,12 @@ def test_a_note_and_talk_about_another_application_change_nothing_in_a_conversat
     write(browser, application, "Twelve.")
     assert [to for to, _subject in mails(session)] == [team.email]
     assert (bool(question.settled_at), elsewhere.settled_at) == (True, None)
+
+
+def test_the_copy_of_ones_data_has_messages_and_no_notes(app, session, make, application, team):
+    make.ApplicationMessage(application=application, author=team)
+    note = {"internal": True, "text": "Call their bank.", "settled_at": make.days(0)}
+    make.ApplicationMessage(application=application, author=team, **note)
+    session.commit()
+    texts = [row["text"] for row in in_copy(app, team, "application_messages")]
+    assert texts == ["How many have you sold?"]

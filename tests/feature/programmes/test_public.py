@@ -299,3 +299,20 @@ def test_a_call_that_opens_later_says_when(browser, at, call):
     assert "Opens 1 February 2026" in browser.get("programmes.index").text
     assert "Opens Sunday 1 February" in browser.get("programmes.programme", slug="accelerator").text
     assert "as soon as the call opens" in browser.get("programmes.call", slug="spring").text
+
+
+def test_staff_are_not_led_to_the_application_of_another_company(browser, make):
+    theirs, staff = make.Application(), make.staff("programmes")
+    make.Affiliation(person=staff)
+    browser.sign_in(staff)
+    page = browser.get("programmes.call", slug=theirs.call.slug)
+    assert "Go on with your application" not in page.text
+
+
+def test_who_was_turned_down_is_pointed_to_no_call_before_it_opens(browser, make, company, founder):
+    refused = make.Application(organisation=company, sent=True, state="unsuccessful")
+    make.Call(title_en="Open now")
+    make.Call(title_en="Opens tomorrow", opens_at=make.days(1))
+    browser.sign_in(founder)
+    page = browser.get("programmes.application", id=refused.id).text
+    assert ("Open now" in page, "Opens tomorrow" in page) == (True, False)

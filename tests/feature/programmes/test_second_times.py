@@ -95,3 +95,12 @@ def test_an_agreement_goes_only_to_who_is_in_its_cohort_and_has_signed_nothing(
     assert (first.number, elsewhere.agreement, gone.agreement) == (1, None, None)
     browser.fill("programmes.write_agreement", {"text_en": "We help more."}, id=cohort.id)
     assert waiting.agreement is first
+
+
+def test_the_agreement_of_another_cohort_is_none_to_sign(browser, make, team, cohort):
+    signed = {"state": "accepted", "answered_at": days(0), "accepted_name": "Kari Nes"}
+    make.Offer(application__state="accepted", answered_by_id=team.id, **signed)  # another cohort
+    place = make.Participation(cohort=cohort)
+    browser.sign_in(team)
+    page = browser.get("programmes.participation", id=place.id)
+    assert "There is no agreement to sign yet." in page.text

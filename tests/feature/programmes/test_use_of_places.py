@@ -416,3 +416,18 @@ def test_staff_read_what_one_more_hour_is_worth_before_they_grant_it(browser, se
     basis = session.scalars(select(AidEntry)).one().scheme.name_en
     page = browser.get("programmes.grant_hours", id=place.id).text.replace("\u00a0", " ")
     assert f"Each one is NOK 1,150 of aid. Legal basis: {basis}." in page
+
+
+def test_a_place_brings_what_its_company_accepted(browser, make, company, team):
+    desk = {"kind": "desk", "quantity": 10, "worth": 2_300_00, "price": 0, "scheme": "small"}
+    application = make.Application(organisation=company, sent=True, state="accepted")
+    cohort, answer = application.call.cohort, {"answered_at": clock.now()}
+    signed = answer | {"state": "accepted", "accepted_name": "Kari Nes", "answered_by_id": team.id}
+    make.Offer(application__state="accepted", **signed)  # to another company
+    make.Offer(application=application, state="revoked", **answer)
+    newer = make.Agreement(cohort_id=cohort.id, number=2, support=[desk])
+    make.Offer(application=application, agreement=newer, **signed)
+    make.AidScheme(key="small")
+    place = make.Participation(cohort=cohort, organisation=company, application=application)
+    browser.sign_in(team)
+    assert browser.get("programmes.participation", id=place.id).select("main a[href$='/desk']")

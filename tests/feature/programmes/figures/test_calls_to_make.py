@@ -1,5 +1,9 @@
 """Whoever runs a cohort calls a company in it that answers no letter about figures."""
 
+from datetime import date, timedelta
+
+from tests.feature.programmes.records import mails
+
 
 def test_the_desk_asks_for_a_call_until_the_figures_are_entered(
     browser, later, run_jobs, figure_request, place, founder, team
@@ -31,3 +35,21 @@ def test_a_company_that_promises_its_figures_leaves_the_desk_for_two_weeks(
     later(2026, 4, 15)
     browser.sign_in(team)
     assert "owes figures" in browser.get("site.desk").text
+
+
+def test_each_silent_company_is_reminded_and_called_for(
+    session, make, team, cohort, later, run_jobs
+):
+    def is_chased(day):
+        left = {"state": "terminated", "left_on": date(2026, 3, 2), "joined_on": date(2026, 2, 20)}
+        place = make.Participation(cohort=cohort, **left)
+        reader = make.colleague(place.organisation, "administrator")
+        make.FigureRequest(participation=place, moment="end", as_of=place.left_on, due_on=day)
+        before = len(mails(session))
+        for moment in (day, day + timedelta(days=10)):
+            later(moment.year, moment.month, moment.day)
+            run_jobs()
+        return [to for to, _subject in mails(session)[before:]] == [reader.email, team.email]
+
+    assert is_chased(date(2026, 3, 20))
+    assert is_chased(date(2026, 4, 5))

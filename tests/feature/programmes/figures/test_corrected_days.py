@@ -191,3 +191,14 @@ def test_of_two_requests_since_its_true_last_day_the_newer_is_about_its_end(brow
     ]
     browser.fill(PAGE, {"left_on": "2026-05-20"}, id=left.id)
     assert [each.moment for each in asked] == [FigureMoment.DURING, FigureMoment.END]
+
+
+def test_a_request_that_was_taken_back_is_not_renewed_for_another_company(make, left, ends_after):
+    ends_after("2026-06-10")
+    ends_after("2026-05-10")
+    place = make.Participation(
+        cohort=left.cohort, state="terminated", joined_on=left.joined_on, left_on=date(2026, 6, 10)
+    )
+    assert {each.participation: str(each.as_of) for each in ends_after("2026-05-10")} == {
+        left: "2026-05-10", place: "2026-06-10",
+    }  # fmt: skip

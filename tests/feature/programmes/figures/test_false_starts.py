@@ -324,6 +324,9 @@ def test_a_company_that_was_not_reached_stays_so_until_it_answers_itself(
     june = {"as_of": date(2026, 6, 1), "due_on": date(2026, 12, 1)}
     make.FigureRequest(state="accepted", answered_at=clock.now(), **june)
     make.FigureRequest(participation__organisation=company, **june)
+    make.FigureRequest(
+        participation__organisation=company, answered_at=clock.now(), **unreachable, **june
+    )
     later(2026, 8, 31)
     run_jobs()
     end = select(FigureRequest.fate).filter_by(participation_id=place.id, moment="end")

@@ -203,3 +203,12 @@ def test_new_days_take_back_no_figures_of_other_cohorts_or_of_who_has_left(
     browser.fill("programmes.edit_cohort", AUTUMN, id=cohort.id)
     assert figure_request.state == "waived"
     assert [each.state for each in staying] == ["open"] * 3
+
+
+def test_a_start_is_asked_still_once_a_later_day_was(browser, make, team, planned, place, later):
+    start = make.FigureRequest(participation=place, as_of=date(2026, 3, 2))
+    make.FigureRequest(participation=place, moment="during", months=3, as_of=date(2026, 6, 2))
+    later(2026, 6, 2)
+    browser.sign_in(team)
+    browser.fill("programmes.edit_cohort", {"starts_on": "2026-05-20"}, id=planned.id)
+    assert start.state == "open"

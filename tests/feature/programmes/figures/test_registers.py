@@ -307,7 +307,7 @@ def test_that_a_company_is_bankrupt_stands_there_and_is_only_confirmed(
 
 
 def test_a_silent_company_that_is_gone_counts_as_closed(
-    session, make, later, company, figure_request, run_jobs, cohort
+    session, make, later, company, place, figure_request, run_jobs, cohort
 ):
     alone = make.Organisation(display_name="Kari Nes", legal_form="ENK")
     make.Participation(cohort=cohort, organisation=alone, joined_on=date(2026, 3, 1))
@@ -315,11 +315,13 @@ def test_a_silent_company_that_is_gone_counts_as_closed(
         known = record(each, datetime(2026, 3, 20, tzinfo=UTC))
         known.deleted_on = date(2026, 3, 15)
         session.add(known)
-    make.FigureRequest(as_of=date(2026, 3, 20), due_on=date(2026, 12, 1))
+    make.FigureRequest(
+        participation__organisation=company, as_of=date(2026, 3, 21), due_on=date(2026, 12, 1)
+    )
     for day in ((2026, 3, 25), (2026, 4, 1), (2026, 8, 31)):
         later(*day)
         run_jobs()
-    rows = session.scalars(select(FigureRequest).filter_by(organisation_id=company.id)).all()
+    rows = session.scalars(select(FigureRequest).filter_by(participation=place)).all()
     assert [(row.state, row.fate) for row in rows] == [(STATES.WAIVED, CompanyFate.CLOSED)]
     theirs = session.scalars(select(FigureRequest).filter_by(organisation_id=alone.id)).all()
     assert {row.fate for row in theirs} == {None}

@@ -74,3 +74,10 @@ def test_what_only_a_blocked_mentor_knows_is_missing_in_the_pool(
     assert not browser.get("mentors.index").select("#missing ~ div li")
     ola.state = PersonState.BLOCKED
     assert len(browser.get("mentors.index").select("#missing ~ div li")) == 2
+
+
+def test_a_mentor_who_is_blocked_gets_no_letter(browser, session, mentoring, team, ola, founder):
+    ola.state = PersonState.BLOCKED
+    browser.sign_in(team)
+    browser.press("mentors.mentoring", "End", id=mentoring.id)
+    assert [to for to, _subject in mails(session)] == [founder.email]

@@ -32,3 +32,21 @@ def test_a_former_mentor_gives_the_company_no_milestones(browser, session, met_b
     is_offered = bool(browser.get("mentors.session", id=id).select("form[action$=milestones]"))
     browser.send("mentors.plan_agreed", due, id=id, expect=409)
     assert (is_offered, session.scalars(select(Milestone.title)).all()) == (False, [])
+
+
+def test_the_desk_of_who_left_the_pool_leads_to_no_week(browser, team, mentor, ola):
+    browser.sign_in(ola)
+    assert "Your week as a mentor" in browser.get("site.desk").text
+    browser.sign_in(team)
+    browser.send("mentors.end", id=mentor.id)
+    browser.sign_in(ola)
+    assert "Your week as a mentor" not in browser.get("site.desk").text
+
+
+def test_a_mentor_does_not_read_what_another_agreed(browser, make, mentor, place, ola):
+    held = {"participation": place, "state": SessionState.HELD, "mentor_confirmed_at": days(-1)}
+    make.MentorSession(mentor=mentor, starts_at=days(-9), agreed="Call Berg.", **held)
+    make.MentorSession(starts_at=days(-2), agreed="Sell the firm.", **held)
+    make.MentorSession(mentor=mentor, participation=place, booked=True)
+    browser.sign_in(ola)
+    assert "Agreed last time: Call Berg." in browser.get("mentors.week").text

@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import MentorSession, ParticipationState, SessionState
+from portal.programmes.queries.mentorings import MinutesSpent, minutes_spent
 from tests.factories import days
 from tests.feature.programmes.report_data import made
 from tests.feature.programmes.test_funder_reports import numbers
@@ -63,3 +64,14 @@ def test_one_that_was_held_is_written_down_after_the_end(
     browser.press("mentors.session", "Yes, we met", id=met.id)
     link = browser.get("programmes.participation", id=place.id).aside.find("a", string=ola.name)
     assert "1 of" in browser.open("GET", link["href"]).aside.text
+
+
+@pytest.mark.parametrize("side", ["mentor", "company"])
+def test_an_hour_is_unconfirmed_until_both_sides_have_spoken(app, session, make, mentoring, side):
+    make.MentorSession(
+        participation=mentoring.participation, mentor=mentoring.mentor, state="held",
+        starts_at=make.days(-2), **{f"{side}_confirmed_at": make.days(-1)},
+    )  # fmt: skip
+    session.commit()
+    with app.app_context():
+        assert minutes_spent([mentoring])[mentoring.id] == MinutesSpent(unconfirmed=60)

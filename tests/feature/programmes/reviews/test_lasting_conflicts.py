@@ -279,3 +279,15 @@ def test_a_conflict_with_one_applicant_is_not_copied_to_another(
     browser.sign_in(founder)
     browser.fill("programmes.send", {"confirm": "y"}, id=draft.id)
     assert session.scalars(select(ConflictOfInterest)).all() == [conflict]
+
+
+def test_who_reviewed_with_a_merged_account_is_given_other_applications(
+    app, browser, session, make, team, read
+):
+    [review], kept = read("Alfa", 100.0), make.Person()
+    other = read("Beta", 40.0)[0]
+    other.reviewer = read.reviewers[1]
+    reviewer = make.Reviewer(stage=read.stage, person=kept)
+    merge_people(app, session, make, kept, review.reviewer.person)
+    browser.sign_in(team)
+    assert give(browser, session, other.application, reviewer)

@@ -287,3 +287,17 @@ def test_a_tie_that_is_named_after_the_decision_is_not_judged(browser, session, 
     ties = {"ties": "Alfa Marine\nBeta", "confidential": "y"}
     browser.fill("programmes.accept_reviewing", ties, id=case.review.reviewer_id)
     assert session.scalars(select(ConflictOfInterest.state)).all() == ["cleared"]
+
+
+def test_a_released_reviewer_is_not_told_of_a_correction(browser, session, make, team, case):
+    application, reviewer = case.application, case.review.reviewer
+    case.score("1")
+    browser.sign_in(team)
+    browser.press("programmes.reviewers", f"Release {reviewer.person.name}", id=reviewer.stage_id)
+    sections = [str(session.scalars(select(Section.id)).one())]
+    request = {"sections": sections, "request": "More", "until": f"{days(3):%Y-%m-%dT12:00}"}
+    browser.fill("programmes.reopen", request, id=application.id)
+    browser.sign_in(make.colleague(application.organisation, "administrator"))
+    browser.fill("programmes.section", {"answer_short": "Anew"}, id=application.id, position=1)
+    browser.fill("programmes.send", {"confirm": "y"}, id=application.id)
+    assert reviewer.person.email not in session.scalars(select(OutgoingMail.recipient)).all()
