@@ -327,9 +327,11 @@ def test_staff_are_asked_whether_control_ended_that_the_register_does_not_tell_o
 
 
 def test_control_that_staff_know_of_by_a_small_stake_is_not_doubted(
-    app, session, make, company, sister
+    app, browser, session, company, sister, staff
 ):
-    make.ControlLink(parent=company, child=sister, state="confirmed", judged_at=datetime.now(UTC))
+    answers = {"parent": company.display_name, "valid_from": "2026-01-01", "basis": "The board."}
+    browser.fill("aid.add_link", answers, slug=sister.slug)
+    browser.press("aid.account", "Confirm", slug=sister.slug)
     session.execute(update(CompanyGroupLink).values(basis="40 %"))
     session.commit()
     with app.app_context(), transaction(writing=False):

@@ -15,6 +15,8 @@ from portal.models import (
     ParticipationState,
     StaffGrant,
 )
+from portal.platform import indicators
+from portal.programmes.indicators import activities
 from tests.factories.base import days
 from tests.feature.programmes.records import mails
 
@@ -428,3 +430,11 @@ def test_an_applicant_whose_only_reader_is_blocked_is_named_when_a_cohort_ends(
     browser.fill("programmes.end_cohort", {"reason": "No money."}, id=cohort.id, move="cancel")
     page = browser.get("programmes.manage_cohort", id=cohort.id)
     assert "everybody concerned is told" not in page.text
+
+
+def test_a_cancelled_session_is_no_activity_of_the_cluster(app, session, make, cohort):
+    for cancelled_at in (None, days(-9)):
+        make.CohortSession(cohort=cohort, starts_at=days(-3), cancelled_at=cancelled_at)
+    session.commit()
+    with app.app_context():
+        assert activities(indicators.as_of(now=days(0))).numbers["others"] == 1

@@ -137,3 +137,11 @@ def test_what_other_companies_did_says_nothing_of_one_that_is_taken_in(
     browser.fill("programmes.end_participation", {"reason": "Moved."}, id=second.id)
     facts = browser.get("programmes.participation", id=second.id).select_one("dl.facts")
     assert facts.find("dt", string="How it came here").find_next("dd").text == "Agreed."
+
+
+def test_a_full_cohort_is_not_said_to_be_over_because_another_is(browser, make, cohort):
+    cohort.state = "completed"
+    full = make.Cohort(capacity=1, held=1)
+    answers = {"organisation": make.Organisation().display_name, "reason": "Agreed."}
+    page = browser.send("programmes.admit", answers, id=full.id, expect=409)
+    assert "Every place in this cohort is held." in page.text

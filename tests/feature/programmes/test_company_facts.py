@@ -184,3 +184,8 @@ def test_a_membership_that_ran_out_is_not_filled_in(browser, session, make, comp
     session.scalar(select(Question).filter_by(key="idea")).fact = CompanyFact.MEMBERSHIP
     section()
     assert "idea" not in session.scalars(select(Answer.key)).all()
+
+
+def test_a_register_that_has_not_answered_is_no_source(browser, session, company, section):
+    session.add(CompanyRecord(organisation=company))
+    assert "register" not in "".join(sources(browser.open("GET", section())).values())

@@ -155,3 +155,19 @@ def test_aid_is_a_change_only_if_a_report_to_the_same_funder_lacked_it(
         make.AidEntry(organisation=places[0].organisation, granted_on=day, **about)
     winter = made(app, browser, session, programme, from_on="2025-12-01", to_on="2026-03-31")
     assert winter.content["older_aid"] == []
+
+
+def test_a_cohort_that_was_entered_before_it_began_has_no_unrecorded_days(
+    app, browser, session, places
+):
+    cohort = places[0].cohort
+    for month, is_late in ((2, False), (4, True)):
+        cohort.created_at = at(month)
+        assert made(app, browser, session, cohort.programme).content["entered_late"] is is_late
+
+
+def test_a_company_that_left_before_the_first_day_took_no_part(app, browser, session, places):
+    early = places[0]
+    early.joined_on, early.left_on, early.state = date(2025, 2, 1), date(2025, 2, 20), "terminated"
+    report = made(app, browser, session, early.cohort.programme)
+    assert numbers(report)["companies.took_part"]["value"] == 2

@@ -195,3 +195,13 @@ def test_an_expired_offer_is_not_accepted_by_what_came_of_a_later_call(
         id = session.scalar(select(Participation.id))
         browser.fill("programmes.end_participation", WHY | {"waits_again": "y"}, id=id)
     assert counted("selection.sent", "selection.accepted") == [2, accepted]
+
+
+def test_an_expired_offer_is_not_accepted_by_a_place_from_an_earlier_call(
+    make, call, company, counted
+):
+    sent = {"organisation": company, "sent": True}
+    first = make.Application(call=call, state="accepted", submitted_at=days(-40), **sent)
+    make.Application(call=make.Call(cohort=call.cohort), state="offer_lapsed", **sent)
+    make.Participation(cohort=call.cohort, organisation=company, application=first)
+    assert counted("selection.sent", "selection.accepted") == [2, 1]

@@ -104,3 +104,21 @@ def test_the_agreement_of_another_cohort_is_none_to_sign(browser, make, team, co
     browser.sign_in(team)
     page = browser.get("programmes.participation", id=place.id)
     assert "There is no agreement to sign yet." in page.text
+
+
+def test_who_signed_with_an_offer_signs_nothing_when_it_comes_back(
+    browser, make, at, team, cohort, company
+):
+    application = make.Application(
+        call__cohort=cohort, organisation=company, sent=True, state="accepted"
+    )
+    signed = {"answered_at": days(-1), "accepted_name": "Kari Nes", "answered_by_id": team.id}
+    make.Offer(application=application, state="accepted", **signed)
+    place = make.Participation(cohort=cohort, organisation=company, application=application)
+    browser.sign_in(team)
+    browser.fill("programmes.end_participation", {"reason": "No answer."}, id=place.id)
+    make.Agreement(cohort_id=cohort.id, number=2, support=[DESK], at=days(1))
+    at(days(2))
+    browser.sign_in(team)
+    browser.fill("programmes.readmit", {"reason": "They answered."}, id=place.id)
+    assert place.agreement is None

@@ -386,3 +386,15 @@ def test_an_applicant_who_was_not_reached_is_looked_up_only_while_it_agrees(
     session.add(record(company, clock.now()))
     run_jobs()
     assert figure_values(session) == ([] if takes_back else [("employees", 1, 1200, "register")])
+
+
+def test_a_request_that_was_taken_back_hides_no_closure(
+    session, make, later, company, place, figure_request, run_jobs
+):
+    make.FigureRequest(
+        participation=place, moment="during", months=1, as_of=date(2026, 3, 21), state="waived"
+    )
+    session.add(record(company, datetime(2026, 3, 20, tzinfo=UTC), deleted_on=date(2026, 3, 1)))
+    later(2026, 4, 1)
+    run_jobs()
+    assert figure_request.fate is CompanyFate.CLOSED

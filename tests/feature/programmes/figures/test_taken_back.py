@@ -108,6 +108,10 @@ def test_a_quarter_that_is_asked_again_takes_no_grant_that_the_end_has_counted(
         as_of=date(2026, 7, 1), figures=[grants], state="accepted", answered_at=clock.now()
     )
     make.FigureValue(request=theirs, figure=grants, hundredths=0)
+    make.FigureRequest(
+        participation=quarter.participation, moment="during", months=4, as_of=date(2026, 7, 2),
+        state="waived",
+    )  # fmt: skip
     page = browser.fill("figures.answer", grant, token=of_quarter, expect=status)
     assert ("covers these months too" in page.text) is not end_is_first
 
