@@ -28,6 +28,7 @@ from portal.models import (
     WrittenProcedure,
     WrittenState,
 )
+from portal.platform.auth.roles import WAITS_AFTER_MERGE
 
 REVIEWS = Sentence(
     N_("One of the two reviews an application that the other has reviewed too, or has a tie to."
@@ -100,7 +101,7 @@ def is_tied(person: Person) -> ColumnElement[bool]:
     belongs = exists().where(
         Affiliation.person_id == person.id,
         Affiliation.organisation_id == Application.organisation_id,
-        Affiliation.ends_at.is_(None),
+        Affiliation.ends_at.is_(None) | WAITS_AFTER_MERGE,
     )
     has_conflict = exists().where(
         ConflictOfInterest.person_id == person.id,

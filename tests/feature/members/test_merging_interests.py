@@ -10,7 +10,7 @@ from portal.governance.meetings.queries.resolutions import people_who_left
 from portal.models import AgendaItem, ConflictOfInterest, Recusal, Resolution, Reviewer
 from portal.programmes.service.assignment import find_one_more
 from tests.factories.base import days
-from tests.feature.governance.merges import merge_people
+from tests.feature.governance.merges import merge_organisations, merge_people
 
 pytestmark = pytest.mark.both_databases
 
@@ -192,3 +192,14 @@ def test_who_else_stepped_out_of_the_same_item_stays_out(session, make, merge):
     out = {own.person_id, other.person_id}
     merge(own.person, twin.person)
     assert set(session.scalars(select(Recusal.person_id))) == out
+
+
+def test_a_merge_waits_for_the_review_of_a_company_that_the_other_waits_to_join_again(
+    app, session, make, merge, application, review
+):
+    reviewer, founder = make.Person(), make.colleague(application.organisation)
+    review(reviewer)
+    merge_organisations(app, session, make, make.Organisation(), application.organisation)
+    for pair in ((reviewer, founder), (founder, reviewer)):
+        with pytest.raises(Refused, match="review"):
+            merge(*pair)
