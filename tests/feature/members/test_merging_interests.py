@@ -203,3 +203,45 @@ def test_a_merge_waits_for_the_review_of_a_company_that_the_other_waits_to_join_
     for pair in ((reviewer, founder), (founder, reviewer)):
         with pytest.raises(Refused, match="review"):
             merge(*pair)
+
+
+def test_ties_to_others_and_ties_that_are_over_keep_no_accounts_apart(
+    make, merge, application, review
+):
+    reviewer, second = make.Person(), make.colleague(make.Organisation())
+    review(reviewer)
+    make.colleague(application.organisation)
+    make.Affiliation(person=second, organisation=application.organisation, ends_at=days(-900))
+    conflict(make, application, second, "cleared")
+    conflict(make, make.Application(sent=True), second, "upheld")
+    merge(reviewer, second)
+
+
+@pytest.mark.parametrize("since", ["decided", "moved on"])
+def test_reviews_of_a_stage_that_is_over_keep_no_accounts_apart(
+    make, merge, application, review, since
+):
+    kept, lost = (review(make.Person()).reviewer.person for _each in range(2))
+    if since == "decided":
+        application.state = "unsuccessful"
+    else:
+        application.stage = make.CallStage(call=application.call, position=2)
+    merge(kept, lost)
+
+
+def test_a_conflict_about_another_application_makes_none_stricter(make, merge, application):
+    own = conflict(make, application, make.Person(), "cleared")
+    other = conflict(make, make.Application(sent=True), make.Person(), "upheld")
+    merge(own.person, other.person)
+    assert own.state == "cleared"
+
+
+@pytest.mark.parametrize("seat", ["without a vote", "ended before", "begun since"])
+def test_who_had_no_vote_on_a_proposal_does_not_wait_for_its_count(make, merge, seat):
+    procedure = make.WrittenProcedure(closes_at=days(-1))
+    held = {
+        "without a vote": {"votes": False},
+        "ended before": {"ends_at": days(-2)},
+        "begun since": {"starts_at": days(-0.5)},
+    }
+    merge(make.Person(), make.BodySeat(body=procedure.body, **held[seat]).person)

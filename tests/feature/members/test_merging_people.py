@@ -15,6 +15,7 @@ from portal.models import (
     OutgoingMail,
     Person,
     PersonState,
+    PrivacyRequest,
     StaffGrant,
     Succession,
 )
@@ -172,6 +173,8 @@ def test_an_account_that_became_a_part_of_another_shows_no_address_and_takes_no_
     assert "Give a role" not in page.main.text
     assert ".invalid" not in page.text
     assert ".invalid" not in browser.get("members.staff_people", begins="ada").text
+    assert str(lost.id) not in str(browser.get("members.merge_person", id=kept.id))
+    assert str(lost.id) not in str(browser.open("GET", "/search?q=Ada+Vik"))
 
 
 def test_the_same_account_twice_is_refused_where_it_was_written(browser, make, staff):
@@ -280,3 +283,17 @@ def test_the_places_of_others_stay_theirs(make, merged):
     place = make.guest(make.ticket(make.Event(), 9), person=other)
     merged(make.Person(), make.Person())
     assert place.person_id == other.id
+
+
+def test_requests_that_were_answered_stay_so_and_keep_no_accounts_apart(
+    browser, session, make, merged
+):
+    kept, lost = make.colleague(firm := make.Organisation()), make.Person()
+    declined = make.JoinRequest(
+        person=lost, organisation=firm, state="declined", answered_at=days(-1)
+    )
+    browser.sign_in(lost)
+    browser.fill("members.ask_privacy", {"kind": "erase"})
+    browser.send("members.withdraw_privacy", id=session.scalar(select(PrivacyRequest.id)))
+    merged(lost, kept)
+    assert (declined.state, declined.person_id) == ("declined", kept.id)

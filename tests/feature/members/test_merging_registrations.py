@@ -182,3 +182,12 @@ def test_places_that_move_are_found_by_the_name_that_is_kept(browser, make, merg
     merged(kept, gone)
     browser.sign_in(make.staff("events"))
     assert "Kari Nes" in browser.get("events.delegates", slug="fair", q="Zenit").main.text
+
+
+def test_who_withdrew_does_not_count_towards_the_maximum(make, both, merged):
+    event, kept, lost = both(most=3)
+    make.delegate(event.tickets[0], "withdrawn", organisation=lost)
+    make.delegate(make.ticket(make.Event(title_en="Summit")), organisation=kept)
+    foretold = merged(kept, lost)
+    assert "It becomes one registration" in foretold
+    assert "Summit" not in foretold

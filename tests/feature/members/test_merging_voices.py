@@ -8,7 +8,14 @@ from sqlalchemy import select
 from portal.extensions import db
 from portal.governance.strategy.service.responses import add_responses
 from portal.members.merges.preview import moving_rows
-from portal.models import Consultation, ConsultationResponse, MergeRecord, NumberKind, OfficePost
+from portal.models import (
+    BallotEntitlement,
+    Consultation,
+    ConsultationResponse,
+    MergeRecord,
+    NumberKind,
+    OfficePost,
+)
 from portal.platform.database import transaction
 from tests.factories.base import days
 from tests.feature.governance.merges import merge_organisations, merge_people
@@ -68,8 +75,9 @@ def test_a_consultation_that_is_over_stays_as_it_was(session, make, merge, survi
     consultation = make.Consultation(closes_on=days(-2).date())
     voice(make, consultation, survivor, sent=False)
     voice(make, consultation, lost, sent=True)
+    voice(make, make.Consultation(closes_on=days(-2).date()), lost, sent=False)
     assert merge() == {}
-    assert len(session.scalars(select(ConsultationResponse.id)).all()) == 2
+    assert len(session.scalars(select(ConsultationResponse.id)).all()) == 3
 
 
 def test_the_preview_tells_of_an_answer_in_writing_that_counts_no_more(make, merge, lost):
@@ -82,11 +90,17 @@ def test_the_preview_tells_who_was_at_a_meeting_twice(make, merge, survivor, los
         meeting = make.BodyMeeting(state=state, starts_at=days(-1))
         for person in (survivor, lost):
             make.MeetingAttendance(meeting=meeting, seat__person=person)
-    assert merge() == {"present_twice": 1, "own_seats_end": 2}
+    missed = make.BodyMeeting(state="held", starts_at=days(-1))
+    make.MeetingAttendance(meeting=missed, seat__person=lost)
+    make.MeetingAttendance(meeting=missed, seat__person=survivor, presence="absent")
+    assert merge() == {"present_twice": 1, "own_seats_end": 3}
 
 
 def test_the_preview_tells_which_resolutions_a_task_opens(make, merge, survivor, lost):
-    make.FollowUp(owner=lost, resolution__audience="body")
+    closed = make.FollowUp(owner=lost, resolution__audience="body").resolution
+    make.BodySeat(body=closed.body)
+    make.BodySeat(body=closed.body, person=survivor, ends_at=days(-1))
+    make.FollowUp(resolution__audience="body")
     make.FollowUp(owner=lost, resolution__audience="everybody")
     known = make.FollowUp(owner=lost, resolution__audience="body").resolution
     make.BodySeat(body=known.body, person=survivor)
@@ -99,11 +113,19 @@ def test_the_preview_tells_of_an_expert_who_cannot_sign_in_any_more(make, merge,
     assert merge() == {"expert_stays": 1}
 
 
+def test_the_preview_tells_of_no_expert_whose_access_was_ended(make, merge, lost):
+    make.AssessmentExpert(person=lost, ended_at=days(-1))
+    assert merge() == {}
+
+
 def test_the_preview_tells_of_two_posts_at_once(session, merge, survivor, lost):
     post = {"title": "Manager", "percent": 100}
     for person in (survivor, lost):
         session.add(OfficePost(person=person, from_on=date(2020, 1, 1), **post))
     session.add(OfficePost(person=lost, from_on=date(2019, 1, 1), to_on=date(2020, 1, 1), **post))
+    session.add(
+        OfficePost(person=survivor, from_on=date(2018, 1, 1), to_on=date(2019, 1, 1), **post)
+    )
     assert merge() == {"posts_overlap": 1}
 
 
@@ -112,12 +134,19 @@ def test_the_preview_tells_of_two_places_at_one_event(make, merge, survivor, los
     for person in (survivor, lost):
         make.guest(ticket, person=person, email=person.email)
     make.guest(make.ticket(make.Event(), 5), person=lost, email=lost.email)
+    for event, state in ((make.Event(past=True), "confirmed"), (make.Event(), "withdrawn")):
+        ticket = make.ticket(event, 5)
+        for person in (survivor, lost):
+            make.guest(ticket, state, person=person, email=person.email)
     assert merge() == {"places_twice": 1}
 
 
 def test_the_preview_tells_of_delegates_whose_letters_are_copied_no_more(make, merge, lost):
     for event in (make.Event(), make.Event(past=True)):
         make.delegate(make.ticket(event, 5), registered_by=lost)
+    ticket = make.ticket(make.Event(), 5)
+    make.delegate(ticket, "withdrawn", registered_by=lost)
+    make.delegate(ticket, registered_by=lost, person=lost, email=lost.email)
     assert merge() == {"coordinates_no_more": 1}
 
 
@@ -187,3 +216,24 @@ def test_the_preview_tells_of_an_event_that_is_under_way(make, merge, survivor, 
         make.guest(ticket, person=person, email=person.email)
     make.delegate(ticket, registered_by=lost)
     assert merge() == {"places_twice": 1, "coordinates_no_more": 1}
+
+
+@pytest.mark.parametrize("merged", ["accounts", "companies"])
+def test_the_drafts_of_others_stay(app, session, make, survivor, lost, merged):
+    draft = make.ConsultationResponse(saved_at=days(-1))
+    sent = {"consultation": draft.consultation, "saved_at": days(-1), "sent_at": days(-1)}
+    if merged == "accounts":
+        make.ConsultationResponse(organisation=None, person=lost, **sent)
+        merge_people(app, session, make, survivor, lost)
+    else:
+        double = make.ConsultationResponse(**sent).organisation
+        merge_organisations(app, session, make, make.Organisation(), double)
+    assert len(session.scalars(select(ConsultationResponse.id)).all()) == 2
+
+
+def test_no_vote_lapses_in_a_secret_ballot_or_one_that_was_called_off(app, session, make):
+    kept, lost = make.Organisation(), make.Organisation()
+    for ballot in (make.ballot("open", secret=True), make.ballot("cancelled")):
+        for each in (kept, lost):
+            session.add(BallotEntitlement(ballot_id=ballot.id, organisation=each, weight=1))
+    assert "votes_lapse" not in merge_organisations(app, session, make, kept, lost)
