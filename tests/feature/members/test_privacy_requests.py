@@ -65,6 +65,7 @@ def test_a_request_goes_from_the_person_to_an_answer(browser, keeper, session, m
         "The answer to your request",
     ]
     keeper.send("members.step_privacy_request", {"words": "x"}, id=id, move="refuse", expect=409)
+    assert "Answer Asking Anna" not in keeper.get("site.desk").text
 
 
 @pytest.mark.parametrize(
@@ -304,6 +305,7 @@ def test_a_change_that_matters_is_read_at_the_next_sign_in(
     assert text.id in session.scalars(held).all()
     assert "Version 1" in browser.get("members.privacy").text
     assert browser.get("members.accepted_text", id=text.id)
+    browser.get("members.accepted_text", id=make.PageRevision().id, expect=404)
     again = Browser(app, session)
     again.fill("members.sign_in", {"email": person.email, "password": PASSWORD})
     assert again.response.location == "/desk"
@@ -359,6 +361,7 @@ def test_staff_are_not_led_to_their_own_request(keeper):
     [row] = keeper.get("members.privacy_requests").select("main tbody tr")
     assert not row.select("a")
     assert "A colleague answers it" in row.text
+    assert "Answer Keeper" not in keeper.get("site.desk").text
 
 
 def test_staff_are_told_that_somebody_who_is_blocked_cannot_fetch_a_copy(keeper, session, make):

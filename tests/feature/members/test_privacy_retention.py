@@ -23,8 +23,10 @@ from portal.models import (
     MailState,
     MembershipEnquiry,
     NameWord,
+    OfficePost,
     OutgoingMail,
     Person,
+    PrivacyRequest,
     Reminder,
     RetentionRun,
     RunState,
@@ -437,3 +439,26 @@ def test_old_lists_lose_their_rows_whether_they_were_written_or_not(
     assert set(session.scalars(select(ImportRow.import_id))) == {fresh.id}
     assert (done.state, left.state) == ("done", "discarded")
     browser.get("members.member_import", id=done.id)
+
+
+def test_what_lies_more_than_two_years_back_keeps_no_account(app, admin, session, make):
+    silent, stands = (make.Person(created_at=ago(1000)) for _each in range(2))
+    long_ago = {"person": silent, "created_at": ago(800)}
+    make.Reviewer(**long_ago)
+    make.guest(make.ticket(make.Event(past=True)), email=silent.email, created_at=ago(800))
+    post = {"title": "Adviser", "percent": 40, "from_on": ago(900).date(), "to_on": ago(800).date()}
+    session.add(OfficePost(**long_ago, **post))
+    for person, days in ((silent, 800), (stands, 700)):
+        held = {"opens_at": ago(days + 7), "closes_at": ago(days), "seats_body": make.Body()}
+        ballot = make.Ballot(kind="election", state="cancelled", **held)
+        make.BallotOption(ballot=ballot, answer="candidate", person=person)
+    make.Invitation(email=silent.email, expires_at=ago(1))
+    make.Invitation(email=silent.email, state="revoked", answered_at=ago(1))
+    left = {"ends_on": ago(10).date(), "end_reason": "resigned", "billing_email": silent.email}
+    make.MembershipPeriod(membership=make.Membership(**left))
+    for person in (silent, stands):
+        wrote = {"email": person.email, "kind": "object", "received_on": str(ago(3).date())}
+        admin.fill("members.enter_privacy_request", wrote | {"wish": "No calls."})
+    id = session.scalar(select(PrivacyRequest.id).filter_by(person_id=silent.id))
+    admin.fill("members.step_privacy_request", {"words": "Not theirs."}, id=id, move="refuse")
+    assert clear(app, admin, session, "dormant") == {"dormant": (1, 1)}

@@ -1,19 +1,24 @@
 """The cluster says how long notes and figures are kept; nothing goes that was not counted."""
 
 import pytest
+from sqlalchemy import select
 
 from portal.cli.retention import report_cleared
 from portal.core import clock
+from portal.members.privacy.retention import batches
+from portal.members.privacy.retention.rules import BY_KEY
 from portal.models import (
     AuditEvent,
     Cluster,
     ContactNote,
+    DeadlineExtension,
     FigureRequest,
     FunderReport,
     RetentionRun,
     RunState,
     SessionState,
 )
+from portal.platform.database import transaction
 from tests.feature.members.test_privacy_retention import ago, clear, how_many, only, work_off
 
 pytestmark = pytest.mark.both_databases
@@ -151,3 +156,25 @@ def test_the_command_says_that_its_clearing_was_stopped(app, browser, session, c
     with app.app_context():
         report_cleared(counted.tallies)
     assert "Stopped: the periods were changed." in capsys.readouterr().out
+
+
+def test_an_application_and_the_reason_for_its_extension_go_by_its_own_programme(
+    app, browser, session, make
+):
+    call, other = (make.Call(zone="UTC") for _each in range(2))
+    other.programme.retention_months = 60
+    firm, admitted, absent = (make.Organisation() for _each in range(3))
+    extended = ((call, firm), (other, firm), (call, admitted), (call, absent))
+    for number, (each, whose) in enumerate(extended):
+        given = {"organisation": whose.display_name, "until": f"{make.days(9):%Y-%m-%dT12:00}"}
+        browser.send("programmes.extensions", given | {"reason": f"Ill {number}"}, id=each.id)
+    for each, whose in extended[:3]:
+        make.Application(call=each, organisation=whose, sent=True, state="withdrawn")
+    make.Application(call=call, organisation=admitted, sent=True, state="accepted")
+    session.commit()
+    with app.app_context(), transaction():
+        rule = BY_KEY["programme_applications"]
+        assert batches.clear_batch(rule, now=make.days(900)) == 2
+    session.rollback()
+    for column in (DeadlineExtension.reason, AuditEvent.note):
+        assert set(session.scalars(select(column))) - {""} == {"Ill 1", "Ill 2", "Ill 3"}
