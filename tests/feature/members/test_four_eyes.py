@@ -166,6 +166,7 @@ def test_a_list_makes_such_members_only_when_two_confirmed_it(
     work()
     assert (str(newest(session).state), newest(session).confirmed_by_id) == ("done", second.id)
     assert session.scalar(select(Membership.number)) == 1
+    assert "Confirm the list" not in another_browser.get("site.desk").text
 
 
 def test_a_list_that_is_matched_anew_is_confirmed_anew(
@@ -362,3 +363,27 @@ def test_an_exclusion_waits_for_no_second_person_once_one_decides(browser, make)
     link = listed.select_one("main a[href^='/admin/exclusions/']")
     for page in (listed, browser.open("GET", link["href"])):
         assert "a second person" not in page.text
+
+
+def test_a_list_of_members_of_another_kind_is_written_by_one(
+    browser, session, make, work, gold, first
+):
+    make.MembershipTier(code="platinum", name_en="Platinum", name_nb="Platina", two_approve=True)
+    browser.sign_in(first)
+    row = checked(browser, session, work, MEMBER, **DAYS)
+    browser.press("members.member_import", "Write 1 row", id=row.id)
+    work()
+    assert session.scalar(select(Membership.number)) == 1
+
+
+def test_an_exclusion_that_takes_two_is_not_on_the_desk_of_who_proposed_it(
+    browser, make, make_listed, first, second
+):
+    make.MembershipTerms(two_exclude=True)
+    firm = make_listed()
+    browser.sign_in(first)
+    browser.fill("members.exclude", {"reason": "Debts."}, slug=firm.slug)
+    for person in (first, second):
+        browser.sign_in(person)
+        lines = browser.get("site.desk").select("main a[href*=exclusion]")
+        assert bool(lines) is (person is second)

@@ -176,6 +176,7 @@ def test_a_contract_is_no_proof_after_its_last_day(make, member, read, at):
     centre = make.Initiative(state="ended")
     partner = make.InitiativePartner(initiative=centre, organisation=member("Nordlys"))
     make.InitiativeContract(partner=partner, starts_on=date(2026, 1, 1), ends_on=TODAY)
+    make.InitiativeContract(partner=partner, starts_on=date(2027, 1, 1), ends_on=date(2028, 1, 1))
     at(NOW + timedelta(days=1))
     assert read("committed_members", "missing") == (0, ["Nordlys"])
 
@@ -204,3 +205,12 @@ def test_who_has_left_follows_the_days_of_grace_that_the_office_sets(read, make,
     for grace, stayed in (("21", (100, ["Late", "Stays"])), ("20", (50, ["Stays"]))):
         browser.fill("members.membership_terms", {"grace_days": grace})
         assert read("members_stayed") == stayed
+
+
+def test_having_left_long_before_a_merge_takes_no_proof_away(read, make, member):
+    nordlys = member("Nordlys")
+    left = {"organisation": nordlys, "end_reason": EndReason.RESIGNED}
+    make.Membership(ends_on=date(2022, 1, 1), **left)
+    merged = {"organisation": nordlys, "end_reason": EndReason.MERGED, "ends_on": TODAY}
+    make.Membership(agreement_on=date(2025, 1, 1), **merged)
+    assert read("committed_members") == (1, ["Nordlys"])

@@ -106,7 +106,7 @@ def test_invoices_go_where_it_was_said_last(
 @pytest.mark.both_databases
 @pytest.mark.parametrize("name", ["billing_email", "invoice_reference"])
 def test_a_later_change_of_one_invoice_detail_leaves_the_other_as_applied(
-    browser, session, firm, staff, draft, time_machine, name
+    browser, session, firm, staff, draft, time_machine, name, make_listed
 ):
     session.scalars(select(Membership)).one().billing_email = "old@nordlys.example"
     sent = {"billing_email": "sent@nordlys.example", "invoice_reference": "PO 1"}
@@ -116,5 +116,7 @@ def test_a_later_change_of_one_invoice_detail_leaves_the_other_as_applied(
     changed = {name: "kari@nordlys.example"}
     browser.sign_in(staff)
     browser.fill("members.change_invoices", changed, slug=firm.slug)
+    others = dict.fromkeys(sent, "post@other.example")
+    browser.fill("members.change_invoices", others, slug=make_listed().slug)
     browser.fill("members.approve_joining", id=draft.id)
     assert {each: getattr(draft.membership, each) for each in sent} == sent | changed

@@ -1,5 +1,6 @@
 """An application whose handler has left the staff is nobody's."""
 
+import pytest
 from sqlalchemy import select
 
 from portal.models import StaffGrant
@@ -33,3 +34,15 @@ def test_their_first_approval_is_not_shown_in_the_queue(browser, make, submissio
     assert "approved by one of two" in browser.get("members.joining_queue").main.text
     staff.state = "blocked"
     assert "approved by one of two" not in browser.get("members.joining_queue").main.text
+
+
+@pytest.mark.parametrize("role", ["membership", "events"])
+def test_it_is_on_the_desk_of_others_only_once_its_handler_looks_after_membership_no_more(
+    browser, make, submission, role
+):
+    submission.handler = handler = make.staff(role)
+    make.StaffGrant(person=handler, role="membership", ends_at=make.days(-1))
+    make.Affiliation(person=handler)
+    make.Affiliation(person=handler, organisation=submission.organisation, ends_at=make.days(-9))
+    browser.sign_in(make.staff("membership"))
+    assert (str(submission.id) in str(browser.get("site.desk"))) is (role == "events")

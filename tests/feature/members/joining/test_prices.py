@@ -216,3 +216,29 @@ def test_what_is_free_has_no_vote_or_few_seats_says_so(browser, make):
     assert "For students. Free A seat in the members’ assembly, without a vote" in first
     assert "1 person of yours takes part" in first
     assert "Fewer than 10 people Free Other sizes NOK 12,000" in second
+
+
+def test_a_price_is_kept_by_no_period_of_another_kind_or_of_an_earlier_day(
+    browser, session, make, gold, staff
+):
+    first = today() + timedelta(days=30)
+    other = make.TierPrice(to_on=first)
+    typed = make.TierPrice(tier=gold, from_on=first)
+    make.MembershipPeriod(tier=other.tier, from_on=first)
+    make.MembershipPeriod(tier=gold)
+    browser.sign_in(staff)
+    browser.send("members.take_away_price", id=typed.id)
+    assert session.scalars(select(TierPrice.to_on)).all() == [first]
+
+
+def test_a_period_keeps_the_price_for_any_size_where_its_own_does_not_hold(
+    browser, make, gold, staff
+):
+    first = today() + timedelta(days=30)
+    make.TierPrice(band=PriceBand.MICRO)
+    make.TierPrice(tier=gold, band=PriceBand.MICRO, to_on=first)
+    make.TierPrice(tier=gold, band=PriceBand.MICRO, from_on=first + timedelta(days=1))
+    typed = make.TierPrice(tier=gold, from_on=first)
+    make.MembershipPeriod(tier=gold, from_on=first)
+    browser.sign_in(staff)
+    browser.send("members.take_away_price", id=typed.id, expect=409)

@@ -177,3 +177,13 @@ def test_an_older_form_shows_what_a_colleague_saved_before_it_replaces_that(
     assert saved()[theirs] == "7"
     browser.send(page, data_to_submit(clash.select_one("main form")), **where)
     assert saved()[mine] == "9"
+
+
+def test_the_suspension_of_another_member_takes_no_benefit_away(browser, make, member, silver):
+    row, other = (member(("2026-01-01", "2027-01-01")) for _each in range(2))
+    rest = {"from_on": date(2026, 3, 1), "to_on": date(2026, 4, 1)}
+    make.FormerSuspension(membership_id=other.id, **rest)
+    use = {"benefit": str(make.Benefit(tier=silver).id), "used_on": "2026-03-15", "quantity": "1"}
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.use_benefit", use, slug=row.organisation.slug)
+    browser.fill("members.use_benefit", use, slug=other.organisation.slug, expect=422)

@@ -26,6 +26,7 @@ def test_each_kind_tells_its_members_of_today_and_its_prices(
     over = {"from_on": date(2020, 1, 1), "to_on": date(2026, 1, 1)}
     make.TierPrice(tier=gold, band=PriceBand.of("micro"), price_ore=100, **over)
     make.TierPrice(tier=silver, price_ore=0)
+    make.TierPrice(tier=gold, band=PriceBand.LARGE, price_ore=9_000_000, from_on=date(2027, 1, 1))
     silver.open_to_apply = False
     make.MembershipTier(code="bronze", name_en="Bronze", rank=3)
     browser.sign_in(make.staff("membership"))

@@ -65,3 +65,11 @@ def test_members_that_were_renewed_keep_nobody_from_being_reminded(
     chair = make.colleague(member(last_year, number=2).organisation, "representative")
     on("2026-02-16")
     assert len(letters(chair.email)) == 1
+
+
+def test_each_member_is_reminded_when_its_own_time_has_come(make, member, on, letters):
+    rows = [member(("2025-01-01", after)) for after in ("2026-01-01", "2026-01-05")]
+    chairs = [make.colleague(row.organisation, "representative") for row in rows]
+    for day in ("2026-02-16", "2026-02-20"):
+        on(day)
+    assert [len(letters(chair.email)) for chair in chairs] == [1, 1]

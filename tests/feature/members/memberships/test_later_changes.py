@@ -163,6 +163,8 @@ def test_a_change_of_kind_is_not_taken_back_over_a_period_entered_anew(
     time_machine.shift(60)
     staff.press("members.membership", "Take the last period back", **where)
     staff.fill("members.renew", **where)
+    other = member(YEAR, NEXT_YEAR).organisation
+    staff.fill("members.change_tier", {"tier": str(gold.id)}, slug=other.slug)
     staff.send("members.take_back_tier_change", expect=409, **where)
     staff.press("members.membership", "Take the last period back", **where)
     staff.press("members.membership", "Take the change of kind back", **where)

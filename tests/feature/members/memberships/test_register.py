@@ -131,6 +131,11 @@ def test_the_database_and_the_rule_say_the_same_of_every_day(app, session, make,
             registered = select_members(day, (), "")
         found = {row.id: row.status for row in session.execute(registered)}
         assert found == {id: told.value for id, told in expected.items()}, day
+        for shown in set(expected.values()):
+            with app.app_context():
+                narrowed = select_members(day, (shown.value,), "")
+            theirs = {id for id, told in expected.items() if told is shown}
+            assert {row.id for row in session.execute(narrowed)} == theirs, (day, shown)
         counts = counts_now(day, day - GRACE)
         now = session.scalars(select(Membership.id).where(*counts).distinct())
         without = set(former)  # what another suspension followed is past

@@ -9,10 +9,12 @@ from portal.members.memberships.jobs import announce_status_changes
 from portal.models import (
     MembershipPeriod,
     Person,
+    RenewalRun,
     TierRequest,
     TierRequestState,
     TierRequestTakes,
 )
+from tests.feature.members.memberships.test_renewals import WINDOW
 
 YEAR = ("2026-01-01", "2027-01-01")
 AT_ONCE, NEXT = "at_once", "next_period"
@@ -437,3 +439,16 @@ def test_the_list_shows_a_first_approval_while_it_counts(browser, make, member, 
     assert "approved by one of two" in browser.get("members.tier_requests").main.text
     first.state = "blocked"
     assert "approved by one of two" not in browser.get("members.tier_requests").main.text
+
+
+def test_a_run_warns_only_of_what_its_own_members_ask(
+    browser, session, make, member, request_tier, work
+):
+    member(YEAR)
+    request_tier(member(("2026-06-01", "2027-06-01")))
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.new_renewals", WINDOW)
+    work()
+    page = browser.get("members.renewal_run", id=session.scalar(select(RenewalRun.id)))
+    assert page.select("form[action$=start]")
+    assert "Another kind of membership is asked for" not in page.text

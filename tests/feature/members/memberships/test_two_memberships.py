@@ -232,3 +232,10 @@ def test_one_that_is_over_has_not_the_kind_of_a_year_that_never_began(
     kind, text = shown(browser, fjord)
     assert "The membership is over" in text
     assert kind == "Gold"
+
+
+def test_the_next_membership_of_another_follows_nobody_else(browser, make, gold, start_silver):
+    start_silver("2027-01-01")
+    other = make.Membership(number=7, ends_on=date(2027, 1, 1), end_reason="resigned")
+    make.MembershipPeriod(membership=other, to_on=other.ends_on)
+    assert "follows" not in shown(browser, other.organisation)[1]
