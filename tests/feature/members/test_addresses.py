@@ -316,3 +316,25 @@ def test_nobody_is_said_to_be_reached_where_letters_come_back(browser, another_b
     assert "We reach you here." not in page
     another_browser.press("members.person_addresses", "Write to it again", id=person.id)
     assert "We reach you here." in browser.get("members.addresses").main.text
+
+
+def test_of_two_addresses_that_wait_the_chosen_one_is_given_up(browser, session, kari):
+    browser.sign_in(kari)
+    for address in (SECOND, "typo@firma.example"):
+        browser.fill("members.add_address", {"email": address})
+    for address, left in (("typo@firma.example", [SECOND]), (SECOND, [])):
+        id = session.scalar(select(AddressClaim.id).filter_by(address=address))
+        form = f"main form[action*='{id}']:not([action$=again])"
+        browser.fill("members.addresses", form=form)
+        assert session.scalars(select(AddressClaim.address)).all() == left
+
+
+def test_a_first_password_proves_the_only_address_though_others_have_several(
+    browser, make, second, letters, work
+):
+    person = make.Person(verified_at=None)
+    browser.fill("members.forgotten", {"email": person.email})
+    work()
+    token = path_in(letters(person.email)[-1], "/reset/").split("/")[-1]
+    browser.fill("members.reset", {"password": PASSWORD}, token=token)
+    assert person.verified_at

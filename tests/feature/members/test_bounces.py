@@ -129,7 +129,8 @@ def test_a_server_that_merely_will_not_now_is_asked_again(app, session, make, po
     assert session.scalar(select(Job.done_at)) is None
 
 
-def test_an_address_of_nobody_is_refused_without_a_mark(app, session, postbox, heard):
+def test_an_address_of_nobody_is_refused_without_a_mark(app, session, postbox, heard, make):
+    make.Person(email=EMAIL)
     session.commit()
     postbox.says = "550 5.1.1 No such user"
     post(app, "nobody@example.org")
@@ -138,13 +139,15 @@ def test_an_address_of_nobody_is_refused_without_a_mark(app, session, postbox, h
     assert heard == []
 
 
-def test_whoever_cannot_be_reached_is_told_at_sign_in(browser, session, holder):
+def test_whoever_cannot_be_reached_is_told_at_sign_in(browser, session, holder, make, bounce):
     kari = holder(email=EMAIL)
-    session.commit()
+    bounce(make.Person(email="ola@example.org"))
     row = address_of(session, kari)
     row.delivery, row.unreachable_since = "unreachable", clock.now()
     browser.fill("members.sign_in", {"email": EMAIL, "password": PASSWORD})
-    assert f"We cannot reach you at {EMAIL}" in browser.get("site.desk").text
+    desk = browser.get("site.desk").text
+    assert f"We cannot reach you at {EMAIL}" in desk
+    assert "ola@example.org" not in desk
 
 
 @pytest.mark.parametrize("role", ["administrator", "events"])

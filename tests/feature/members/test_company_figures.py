@@ -332,6 +332,7 @@ def test_applicants_are_looked_up_while_they_wait_or_are_compared(
     waiting, turned_down = company(LYD, member=False), company(LYS, member=False)
     make.Application(organisation=waiting, sent=True)
     row = make.Application(organisation=turned_down, sent=True, state="unsuccessful")
+    make.Application(sent=True, state="unsuccessful", figures_agreed_at=clock.now())
     work()
     asked = " ".join(open_registers.paths())
     assert f"konsernstruktur/{LYD}" in asked

@@ -269,3 +269,9 @@ def test_the_page_tells_age_size_and_end_of_a_company(browser, session, make, co
     page = browser.get("members.company_record", slug=company.slug)
     facts = {fact.text for fact in page.select("dd")}
     assert {"2 January 1999", "12,345", "Deleted on 1 March 2026"} <= facts
+
+
+def test_nobody_asks_about_a_company_that_was_taken_over(app, session, make, answers, company):
+    company.merged_into_id = make.Organisation().id
+    ask(app, session, answers, register_entry(LYD, "FJORDLYD AS"))
+    assert "/enheter" not in [path.partition("?")[0] for path in answers.paths()]

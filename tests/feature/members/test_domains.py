@@ -41,6 +41,7 @@ def test_an_administrator_with_an_address_there_confirms_it_by_that(
 
 
 def test_without_an_address_there_staff_confirm_it(browser, session, make, firm, letters):
+    make.Person(email=f"ola@{FIRM}")
     browser.sign_in(make.colleague(firm, email="kari@elsewhere.example"))
     browser.fill("members.domains", {"domain": FIRM}, slug="firma")
     row = domain_of(session)
@@ -61,6 +62,8 @@ def test_an_organisation_that_nobody_confirmed_confirms_no_domain(browser, sessi
     browser.sign_in(make.colleague(firm, email=f"kari@{FIRM}"))
     browser.fill("members.domains", {"domain": FIRM}, slug="firma")
     assert domain_of(session).verified_at is None
+    browser.sign_in(make.staff("membership"))
+    assert f"Is {FIRM} theirs?" not in browser.get("site.desk").text
 
 
 def test_staff_who_belong_there_leave_it_to_others(browser, session, make, firm):

@@ -271,3 +271,13 @@ def test_an_answer_in_the_name_of_another_issuer_opens_nothing(browser, session,
     back = go_out(browser, issuer)
     come_back(browser, back, iss=f"{issuer.url}/another", expect={302, 409})
     assert sessions_of(session) == 0
+
+
+@pytest.mark.parametrize("differs", ["issuer", "subject"])
+def test_the_link_of_another_account_elsewhere_lets_nobody_in(
+    browser, session, kari, issuer, differs
+):
+    setattr(session.scalar(select(IssuerIdentity)), differs, "https://login.example.net")
+    come_back(browser, go_out(browser, issuer))
+    assert browser.response.location == "/sign-in/unknown/local"
+    assert sessions_of(session) == 0

@@ -237,7 +237,11 @@ def test_their_invitations_are_withdrawn(session, make, firm, leave):
     person = make.colleague(firm)
     theirs = make.Invitation(organisation=firm, invited_by=person)
     other = make.Invitation(organisation=firm, invited_by=make.staff("membership"))
+    used = make.Invitation(
+        organisation=firm, invited_by=person, state="accepted", answered_at=days(-1)
+    )
     leave(person)
+    assert used.state is InvitationState.ACCEPTED
     assert session.get(Invitation, theirs.id).state is InvitationState.REVOKED
     assert session.get(Invitation, other.id).state is InvitationState.PENDING
 

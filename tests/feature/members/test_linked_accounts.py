@@ -64,14 +64,16 @@ def test_an_account_of_another_is_not_there_to_unlink(browser, session, holder, 
     browser.send("members.unlink_identity", id=id, expect=404)
 
 
-def test_the_last_way_in_stays(browser, session, kari):
+def test_the_last_way_in_stays(browser, session, kari, make):
     kari.password_hash = None
     row = session.scalar(select(EmailAddress).where(EmailAddress.person_id == kari.id))
     row.delivery, row.unreachable_since = "unreachable", clock.now()
     browser.sign_in(kari)
     id = session.scalar(select(IssuerIdentity.id))
+    other = make.Person()
+    session.add(IssuerIdentity(person=other, issuer="https://login.example.net", subject="2"))
     browser.send("members.unlink_identity", id=id, expect=409)
-    assert session.scalar(select(func.count()).select_from(IssuerIdentity)) == 1
+    assert session.scalar(select(func.count()).select_from(IssuerIdentity)) == 2
 
 
 def test_whoever_may_not_link_any_more_does_not_finish_what_they_began(
@@ -84,3 +86,11 @@ def test_whoever_may_not_link_any_more_does_not_finish_what_they_began(
     come_back(browser, back, expect=409)
     session.rollback()
     assert session.scalars(select(IssuerIdentity)).all() == []
+
+
+def test_of_two_accounts_elsewhere_the_chosen_one_is_unlinked(browser, session, kari, issuer):
+    second = IssuerIdentity(person=kari, issuer=issuer.url, subject="subject-2")
+    session.add(second)
+    browser.sign_in(kari)
+    browser.send("members.unlink_identity", id=second.id)
+    assert session.scalars(select(IssuerIdentity.subject)).all() == ["subject-1"]

@@ -8,6 +8,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import Affiliation, AffiliationRole, Person
+from tests.feature.governance.merges import merge_organisations
 from tests.feature.members.conftest import FACTS, NUMBER
 from tests.support.browser import filled_in
 
@@ -124,3 +125,23 @@ def test_a_name_that_staff_did_not_read_is_not_confirmed(browser, another_browse
     assert (organisation.legal_name, organisation.confirmed_at) == ("Other AS", None)
     browser.press("members.organisation", "Confirm it", slug="firm")
     assert organisation.confirmed_at is not None
+
+
+def test_one_that_never_had_people_waits_for_staff_until_it_is_merged(app, browser, session, make):
+    kept, listed = make.Organisation(), make.Organisation(confirmed_at=None)
+    make.Affiliation(organisation=kept, ends_at=make.days(-1))
+    browser.sign_in(make.staff("membership"))
+    assert f"Confirm {listed.display_name}" in browser.get("site.desk").main.text
+    merge_organisations(app, session, make, kept, listed)
+    assert f"Confirm {listed.display_name}" not in browser.get("site.desk").main.text
+
+
+def test_staff_find_the_members_for_whom_nobody_can_act(browser, make, make_listed):
+    led, left, plain = (make_listed(display_name=name) for name in ("Led", "Left", "Plain"))
+    make.Organisation(display_name="No member")
+    make.colleague(led, "representative")
+    make.Affiliation(organisation=left, ends_at=make.days(-1))
+    make.colleague(plain, "member")
+    browser.sign_in(make.staff("membership"))
+    page = browser.get("members.staff_organisations", show="unrepresented")
+    assert [row.a.text for row in page.select("tbody tr")] == ["Left", "Plain"]

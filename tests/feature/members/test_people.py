@@ -259,6 +259,7 @@ def test_ending_a_role_ends_at_once_what_it_gave(
 def test_the_last_administrator_stays_until_there_is_another(browser, session, make, firm, boss):
     row = session.scalar(select(Affiliation).where(Affiliation.person_id == boss.id))
     where = {"slug": firm.slug, "id": row.id}
+    make.colleague(firm, state="blocked")
     browser.sign_in(boss)
     opened = browser.get("members.end_affiliation", **where).main
     assert "last administrator" in opened.text
@@ -268,7 +269,7 @@ def test_the_last_administrator_stays_until_there_is_another(browser, session, m
     browser.fill("members.change_role", {"role": "member"}, expect=409, **where)
     make.colleague(firm)
     browser.fill("members.end_affiliation", **where)
-    assert roles(session, firm) == ["administrator"]
+    assert roles(session, firm) == ["administrator"] * 2
 
 
 def test_staff_may_end_even_the_last(browser, session, make, firm, boss):
@@ -388,3 +389,10 @@ def test_the_list_says_at_what_hour_an_invitation_ends(browser, at, firm, invite
     invited()
     text = " ".join(browser.get("members.people", slug=firm.slug).text.split())
     assert "valid until Tuesday 15 December 2026 at 13:00" in text
+
+
+def test_of_several_invitations_the_chosen_one_is_withdrawn(browser, make, firm, boss):
+    rows = [make.Invitation(organisation=firm, invited_by=boss) for _each in range(3)]
+    browser.sign_in(boss)
+    browser.fill("members.people", form=f"main form[action$='{rows[1].id}/revoke']", slug=firm.slug)
+    assert [row.state for row in rows] == ["pending", "revoked", "pending"]

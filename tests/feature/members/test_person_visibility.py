@@ -168,3 +168,10 @@ def test_the_choice_says_who_gets_the_address_all_the_same(browser, make):
     page = browser.get("members.shown").main.text
     assert "the other side in mentoring or in a request for help" in page
     assert "Your name also stands with a role" in page
+
+
+def test_people_of_a_member_that_has_lapsed_see_what_strangers_see(browser, make, world):
+    lapsed = make.MembershipPeriod(from_on=make.days(-500).date(), to_on=make.days(-135).date())
+    browser.sign_in(make.colleague(lapsed.membership.organisation))
+    browser.get("members.somebody", id=world["kari"].id, expect=404)
+    assert CALLED not in browser.get("members.show", slug="firm").main.text

@@ -74,6 +74,7 @@ def test_a_new_name_waits_for_staff_and_is_told_on_the_page(
     browser.send("members.accept_proposal", slug="firm", id=row.id, expect=409)
     actions = set(session.scalars(select(AuditEvent.action)))
     assert {"proposal.sent", "proposal.accepted"} <= actions
+    assert "asks for another name or number" not in browser.get("site.desk").main.text
 
 
 def test_a_declined_change_is_explained(browser, session, make, firm, asks, letters):

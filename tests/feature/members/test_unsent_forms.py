@@ -232,3 +232,10 @@ def test_only_what_was_typed_is_offered_to_be_copied(browser, session, make, kar
     browser.sign_in(kari)
     shown = browser.get("members.unsent").select(".said")
     assert {each.text for each in shown} == {"A quiet corner", "Still mine"}
+
+
+def test_what_is_past_its_day_is_not_shown_while_it_waits_to_be_cleared(browser, session, kari):
+    old = {"person_id": kari.id, "files": False, "expires_at": clock.now()}
+    session.add(UnsentForm(path="/no/such/form", texts=[["note", "Of yesterday"]], **old))
+    browser.sign_in(kari)
+    assert "Of yesterday" not in browser.get("members.unsent", expect={200, 302}).text

@@ -115,14 +115,21 @@ def test_nobody_handles_their_own(administrators, request_reset, make, session):
     own.get("members.check_removal", id=row.id, expect=403)
     own.send("members.check_removal", HOW, id=row.id, expect=403)
     own.send("members.approve_removal", id=row.id, expect=403)
+    assert "lost what they sign in with" not in own.get("site.desk").text
 
 
-def test_a_declined_request_leaves_everything_as_it_is(administrators, request_reset, letters):
+def test_a_declined_request_leaves_everything_as_it_is(
+    administrators, request_reset, letters, browser
+):
     [boss] = administrators(1)
     person, row = request_reset()
     boss.fill("members.decline_removal", {"note": "She says she did not ask."}, id=row.id)
     assert (row.state.value, person.factor_since) == ("declined", NOON)
     assert subjects(letters, person)[-1] == "Your second factors stay as they are"
+    assert "lost what they sign in with" not in boss.get("site.desk").text
+    enter(browser, person)
+    browser.fill("members.lost_factors", WHY)
+    assert "lost what they sign in with" in boss.get("site.desk").text
 
 
 def test_whoever_finds_the_app_again_takes_the_request_back(
@@ -204,3 +211,11 @@ def test_what_was_noted_leaves_the_audit_with_an_erasure(
     boss.fill("members.decline_removal", {"note": "It was her son who asked."}, id=row.id)
     erase(app, session, person)
     assert not any(session.scalars(select(AuditEvent.note)).all())
+
+
+def test_the_request_of_another_is_not_shown_and_not_in_the_way(browser, request_reset, with_app):
+    _person, row = request_reset()
+    enter(browser, with_app().person)
+    assert WHY["reason"] not in browser.get("members.lost_factors").text
+    browser.fill("members.lost_factors", {"reason": "Stolen."})
+    assert row.closed_at is None

@@ -150,6 +150,7 @@ def test_an_answer_is_taken_once_also_from_a_browser_that_kept_its_cookie(browse
 def test_a_passkey_that_counts_backwards_is_refused_and_told(
     browser, keyholder, session, letters, audit_actions
 ):
+    keyholder()
     person, phone = keyholder()
     phone.count = 7
     sign_in_with(browser, phone)
@@ -158,7 +159,7 @@ def test_a_passkey_that_counts_backwards_is_refused_and_told(
     sign_in_with(browser, phone)
     assert browser.response.location == "/sign-in"
     assert token_of(browser) is None
-    assert session.query(Passkey).one().sign_count == 8
+    assert session.query(Passkey).filter_by(person=person).one().sign_count == 8
     assert letters(person.email)[-1].subject == "We refused a passkey of yours"
     assert audit_actions(person)[-1] == "passkey.twin"
 
