@@ -297,3 +297,15 @@ def test_requests_that_were_answered_stay_so_and_keep_no_accounts_apart(
     browser.send("members.withdraw_privacy", id=session.scalar(select(PrivacyRequest.id)))
     merged(lost, kept)
     assert (declined.state, declined.person_id) == ("declined", kept.id)
+
+
+def test_the_merge_of_a_former_colleague_is_on_the_desk_of_all_who_look_after_members(
+    browser, make, staff
+):
+    lost = make.StaffGrant(person__name="Ada Vik", ends_at=days(-9)).person
+    browser.sign_in(staff["first"])
+    browser.fill(
+        "members.merge_person", {"called": make.Person().email, "reason": "So."}, id=lost.id
+    )
+    browser.sign_in(staff["second"])
+    assert "Is Ada Vik here twice?" in browser.get("site.desk").main.text

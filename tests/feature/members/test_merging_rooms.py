@@ -125,9 +125,9 @@ def test_others_go_on_waiting_for_the_cohort(app, session, make, kept_has_place)
     waits = {"sent": True, "state": "waitlisted", "waiting_rank": 1}
     waiting = make.Application(call=make.Call(cohort=place.cohort), **waits)
     pair = [place.organisation, make.Organisation()]
-    merge_organisations(app, session, make, *(pair if kept_has_place else pair[::-1]))
+    preview = merge_organisations(app, session, make, *(pair if kept_has_place else pair[::-1]))
     session.expire_all()
-    assert waiting.state == "waitlisted"
+    assert (preview, waiting.state) == ({}, "waitlisted")
 
 
 @pytest.mark.parametrize("kept_waits", [True, False])
@@ -137,3 +137,29 @@ def test_a_place_that_was_left_ends_no_wait(app, session, make, kept_waits):
     waiting = make.Application(call=make.Call(cohort=place.cohort), **waits)
     pair = [waiting.organisation, place.organisation]
     assert merge_organisations(app, session, make, *(pair if kept_waits else pair[::-1])) == {}
+
+
+def test_a_place_that_ends_with_the_merge_ends_no_wait(app, session, make):
+    left = make.Participation(cohort__held=1, state="left_early", left_on=days(-1).date())
+    place = make.Participation(cohort=left.cohort, state="active")
+    waits = {"sent": True, "state": "waitlisted", "waiting_rank": 1}
+    make.Application(call=make.Call(cohort=left.cohort), organisation=left.organisation, **waits)
+    preview = merge_organisations(app, session, make, left.organisation, place.organisation)
+    assert "waits_end" not in preview
+
+
+def test_an_application_that_ends_is_not_also_counted_as_a_wait(app, session, make):
+    kept = make.Application(sent=True, state="accepted")
+    make.Participation(cohort=kept.call.cohort, organisation=kept.organisation, application=kept)
+    lost = make.Application(call=kept.call, sent=True, state="waitlisted", waiting_rank=1)
+    preview = merge_organisations(app, session, make, kept.organisation, lost.organisation)
+    assert (preview["applications_end"], preview.get("waits_end")) == (1, None)
+
+
+def test_nothing_is_merged_into_a_company_that_is_gone(app, browser, session, make):
+    gone, other = make.Organisation(slug="gone"), make.Organisation()
+    merge_organisations(app, session, make, make.Organisation(), gone)
+    browser.sign_in(make.staff("membership"))
+    answers = {"called": "gone", "reason": "So."}
+    page = browser.fill("members.merge_organisation", answers, slug=other.slug, expect=422)
+    assert "Nothing is found by this." in page.select_one("#called-error").text

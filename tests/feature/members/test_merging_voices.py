@@ -237,3 +237,16 @@ def test_no_vote_lapses_in_a_secret_ballot_or_one_that_was_called_off(app, sessi
         for each in (kept, lost):
             session.add(BallotEntitlement(ballot_id=ballot.id, organisation=each, weight=1))
     assert "votes_lapse" not in merge_organisations(app, session, make, kept, lost)
+
+
+def test_the_vote_of_a_company_that_was_taken_over_makes_no_other_a_second_one(app, session, make):
+    kept, bought, lost = (
+        make.Organisation(number=number, number_kind=NumberKind.NORWEGIAN)
+        for number in ("300000002", "310000007", "974760673")
+    )
+    vote = {"ballot_id": make.ballot("open").id, "weight": 1}
+    used = {"voted_at": days(-0.5), "voted_by_id": make.Person().id}
+    session.add(BallotEntitlement(organisation=bought, **vote, **used))
+    session.add(BallotEntitlement(organisation=lost, **vote))
+    merge_organisations(app, session, make, kept, bought)
+    assert "votes_lapse" not in merge_organisations(app, session, make, kept, lost)
