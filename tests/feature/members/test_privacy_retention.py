@@ -194,6 +194,8 @@ def test_who_came_to_an_event_by_themselves_is_forgotten_after_it(app, admin, se
     words = {"text": "", "html": "", "language": "en", "state": MailState.SENT, "sent_at": ago(90)}
     for subject, to in letters.items():
         session.add(OutgoingMail(message_id=subject, subject=subject, **to, **words))
+    unsent = {"text": "", "html": "", "language": "en", "recipient": gone.email}
+    session.add(OutgoingMail(message_id="unsent", subject="unsent", **unsent))
     session.commit()
     done = clear(app, admin, session, "guests", "event_links")
     assert done == {"guests": (1, 1), "event_links": (1, 1)}
@@ -203,7 +205,7 @@ def test_who_came_to_an_event_by_themselves_is_forgotten_after_it(app, admin, se
     assert only(session, UnconfirmedRegistration) == waits
     assert how_many(session, NameWord, NameWord.subject_id == gone.id) == 0
     assert how_many(session, NameWord, NameWord.subject_id == stays.id) > 0
-    assert set(session.scalars(select(OutgoingMail.subject))) == set(letters) - {"to her"}
+    assert set(session.scalars(select(OutgoingMail.subject))) == {*letters, "unsent"} - {"to her"}
     assert clear(app, admin, session, "guests")["guests"] == (0, 0)
 
 

@@ -20,6 +20,7 @@ from portal.models import (
 )
 from portal.platform.database import transaction
 from tests.feature.members.test_privacy_retention import ago, clear, how_many, only, work_off
+from tests.support.erasure import erase
 
 pytestmark = pytest.mark.both_databases
 PERIODS = "members.retention_periods"
@@ -178,3 +179,17 @@ def test_an_application_and_the_reason_for_its_extension_go_by_its_own_programme
     session.rollback()
     for column in (DeadlineExtension.reason, AuditEvent.note):
         assert set(session.scalars(select(column))) - {""} == {"Ill 1", "Ill 2", "Ill 3"}
+
+
+def test_reasons_are_cleared_though_an_erasure_has_touched_their_lines(app, browser, session, make):
+    call, gone = make.Call(zone="UTC"), make.staff("programmes")
+    for person in (make.staff("programmes"), gone):
+        firm = make.Organisation()
+        browser.sign_in(person)
+        given = {"organisation": firm.display_name, "until": f"{make.days(9):%Y-%m-%dT12:00}"}
+        browser.send("programmes.extensions", given | {"reason": "Ill."}, id=call.id)
+        make.Application(call=call, organisation=firm, sent=True, state="withdrawn")
+    erase(app, session, gone)
+    with app.app_context(), transaction():
+        batches.clear_batch(BY_KEY["programme_applications"], now=make.days(900))
+    assert how_many(session, AuditEvent, AuditEvent.note == "Ill.") == 0
