@@ -376,3 +376,13 @@ def test_a_link_that_ended_keeps_its_last_day(session, open_registers, company, 
     assert ends[0] is None
     assert ends[1] is not None
     assert ends[2] == ends[1]
+
+
+def test_nobody_asks_for_the_figures_of_a_company_that_was_taken_over(
+    make, open_registers, company, work
+):
+    bought = company(member=False)
+    make.Participation(organisation=bought)  # one that stayed behind: the other has a place there
+    bought.merged_into_id = make.Organisation().id
+    work()
+    assert LYD not in " ".join(open_registers.paths())

@@ -387,3 +387,16 @@ def test_an_exclusion_that_takes_two_is_not_on_the_desk_of_who_proposed_it(
         browser.sign_in(person)
         lines = browser.get("site.desk").select("main a[href*=exclusion]")
         assert bool(lines) is (person is second)
+
+
+def test_who_approved_first_stays_on_record_when_one_decides_again(
+    browser, make, gold, first, second
+):
+    gold.two_approve = True
+    row = make.MembershipApplication(tier=gold, sent=True)
+    for person in (first, second):
+        browser.sign_in(person)
+        browser.fill("members.approve_joining", id=row.id)
+    browser.sign_in(make.staff("administrator"))
+    browser.fill("members.decided_by_two", {"kinds": []})
+    assert (row.state, row.first_approved_by_id) == ("approved", first.id)

@@ -139,3 +139,15 @@ def test_two_who_leave_at_once_do_not_leave_an_organisation_alone(
     refused = at_once(app, *(leaving(who) for who in people))
     left = session.scalars(select(Affiliation).where(Affiliation.ends_at.is_(None))).all()
     assert (len(left), len(refused)) == ((1, 1) if guarded else (0, 0))
+
+
+def test_a_colleague_whose_role_has_ended_is_none_that_was_let_in(browser, make):
+    make.StaffGrant(ends_at=make.days(-1))
+    browser.sign_in(make.staff("administrator"))
+    assert "let your colleagues in" in browser.get("site.desk").main.text
+
+
+def test_an_expert_reads_no_assessment_that_only_others_were_asked_about(browser, make):
+    make.AssessmentExpert(assessment=make.FrozenAssessment())
+    browser.sign_in(make.AssessmentExpert().person)
+    assert "There is nothing to read now" in browser.get("assessments.welcome").text

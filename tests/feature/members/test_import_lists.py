@@ -375,3 +375,15 @@ def test_everybody_who_was_imported_is_invited_once(app, browser, session, work,
     assert "/reset/" in letters[1].text
     assert "Nobody waits for an invitation" in browser.get("members.invite_people").text
     assert "Invite the people whom you brought in" not in browser.get("site.desk").text
+
+
+def test_people_far_below_their_company_are_its_own_whatever_other_lists_hold(
+    browser, session, work, monkeypatch
+):
+    monkeypatch.setattr("portal.members.imports.apply.BATCH", 2)
+    headings = ["Bedrift", "Kontaktperson", "E-post"]
+    people = [[f"Per Li{'a' * number}", f"per{number}@fjord.example"] for number in range(5)]
+    checked(browser, session, work, csv(headings, *([each[0], *each] for each in people)))
+    below = csv(headings, ["Fjord", *people[0]], *(["", *each] for each in people[1:]))
+    written(browser, session, work, below, unnamed="above")
+    assert len(session.scalars(select(Affiliation.id)).all()) == 5

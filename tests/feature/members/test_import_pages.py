@@ -352,3 +352,10 @@ def test_one_unconfirmed_organisation_is_spoken_of_as_one(browser, session, work
     make.colleague(make.Organisation(display_name=FJORD[0], confirmed_at=None))
     row = checked(browser, session, work, csv(HEADINGS, FJORD))
     assert "who administers this one" in browser.get("members.member_import", id=row.id).text
+
+
+def test_the_desk_asks_to_invite_for_a_month(browser, session, make, work, at):
+    written(browser, session, work, b"Bedrift;Kontaktperson;E-post\nSkog;Ola Li;ola@skog.example")
+    at(make.days(31))
+    browser.sign_in(make.staff("membership", factor_since=make.days(0)))
+    assert "Invite the people whom you brought in" not in browser.get("site.desk").text

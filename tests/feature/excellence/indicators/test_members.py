@@ -214,3 +214,13 @@ def test_having_left_long_before_a_merge_takes_no_proof_away(read, make, member)
     merged = {"organisation": nordlys, "end_reason": EndReason.MERGED, "ends_on": TODAY}
     make.Membership(agreement_on=date(2025, 1, 1), **merged)
     assert read("committed_members") == (1, ["Nordlys"])
+
+
+def test_only_a_rating_that_a_member_sent_tells_how_satisfied_they_are(read, make):
+    asked = make.Consultation(opens_on=date(2026, 3, 1), closes_on=date(2026, 3, 31))
+    question = make.ConsultationQuestion(consultation=asked, kind="rating", satisfaction=True)
+    in_person = {"organisation": None, "person": make.Person(), "sent_at": NOW}
+    for whose in ({"sent_at": NOW}, {"saved_at": NOW}, in_person):
+        response = make.ConsultationResponse(consultation=asked, **whose)
+        make.ConsultationAnswer(response=response, question=question, number=4, text="")
+    assert read("satisfaction_answers") == (50, ["2026"])

@@ -29,7 +29,7 @@ def codes_on(page):
 
 
 def test_eight_codes_of_sixty_four_bits_are_shown_once_and_kept_as_hashes(
-    browser, with_app, session
+    browser, with_app, session, make
 ):
     one = with_app()
     browser.sign_in(one.person, now=NOON)
@@ -41,6 +41,9 @@ def test_eight_codes_of_sixty_four_bits_are_shown_once_and_kept_as_hashes(
     assert all(each.startswith("$argon2id$") for each in kept)
     assert browser.response.headers["Cache-Control"] == "no-store"
     assert codes[0] not in browser.get("members.security").text
+    browser.sign_in(make.staff("administrator"), now=NOON)
+    page = browser.get("members.staff_person", id=one.person.id).main.text
+    assert ("Authenticator app" in page, "Recovery code" in page) == (True, False)
 
 
 def test_codes_open_nothing_before_one_of_them_was_tried(browser, with_app):

@@ -9,7 +9,7 @@ from sqlalchemy.orm import load_only
 
 from portal.extensions import db
 from portal.members.accounts.service.factor_locks import lock_person
-from portal.models import Passkey, Person
+from portal.models import IssuerIdentity, Passkey, Person
 from portal.platform.database import transaction
 from tests.feature.members.factors.conftest import (
     NOON,
@@ -272,3 +272,15 @@ def test_none_is_offered_at_an_address_where_it_cannot_be_made(app, browser, mak
     page = browser.get("members.new_passkey")
     assert "when you open this portal at https://portal.example:8443." in page.main.text
     assert not page.select("form[data-passkey]")
+
+
+def test_the_passkey_of_another_is_no_way_in_that_is_left(
+    browser, session, make, keyholder, bounce
+):
+    keyholder()
+    person = make.Person()
+    identity = IssuerIdentity(person=person, issuer="https://login.example.net", subject="1")
+    session.add(identity)
+    bounce(person)
+    browser.sign_in(person)
+    browser.send("members.unlink_identity", id=identity.id, expect=409)

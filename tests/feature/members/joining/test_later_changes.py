@@ -163,3 +163,13 @@ def test_an_old_button_does_not_take_up_what_a_colleague_declined_since(
     another_browser.fill("members.decline_joining", {"reason": "No."}, id=submission.id)
     browser.send("members.resume_joining", old, id=submission.id, expect=409)
     assert (submission.state, submission.reason) == (JoiningState.DECLINED, "No.")
+
+
+def test_an_applicant_who_was_blocked_since_gets_no_answer(
+    browser, make, firm, founder, staff, letters
+):
+    anna = make.colleague(firm, "representative", state="blocked")
+    row = make.MembershipApplication(organisation=firm, applicant=anna, sent=True)
+    browser.sign_in(staff)
+    browser.fill("members.decline_joining", {"reason": "No."}, id=row.id)
+    assert [len(letters(person.email)) for person in (founder, anna)] == [1, 0]

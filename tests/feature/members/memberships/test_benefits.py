@@ -187,3 +187,24 @@ def test_the_suspension_of_another_member_takes_no_benefit_away(browser, make, m
     browser.sign_in(make.staff("membership"))
     browser.fill("members.use_benefit", use, slug=row.organisation.slug)
     browser.fill("members.use_benefit", use, slug=other.organisation.slug, expect=422)
+
+
+def test_help_is_charged_by_its_corrected_day_whatever_else_was_merged_or_taken_back(
+    browser, session, make, member, silver, time_machine
+):
+    row = member(("2026-03-01", "2027-01-01"))
+    firm, benefit = row.organisation, make.Benefit(tier=silver, key="expert", quantity=20)
+    benefit.withdrawn_on = date(2026, 6, 1)
+    make.Membership(ends_on=date(2026, 5, 20), end_reason="merged")
+    make.Membership(organisation=firm, ends_on=date(2026, 2, 1), end_reason="merged")
+    request = make.HelpRequest(organisation=firm, item__benefit_key="expert", state="agreed")
+    request.asked_on = request.agreed_on = date(2026, 4, 1)
+    browser.sign_in(make.staff("membership", "programmes"))
+    use = {"benefit": str(benefit.id), "used_on": "2026-04-01", "quantity": "1"}
+    browser.fill("members.use_benefit", use, slug=firm.slug)
+    browser.send("members.take_back", slug=firm.slug, id=session.scalar(select(BenefitUse.id)))
+    steps = ("deliver", "05-04", 3), ("correct", "06-02", 0), ("correct", "05-05", 3)
+    for step, day, charged in steps:
+        time_machine.shift(60)
+        browser.fill(f"initiatives.{step}", {"delivered_on": f"2026-{day}"}, id=request.id)
+        assert used(session, benefit) == charged

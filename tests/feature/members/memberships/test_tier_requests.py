@@ -452,3 +452,34 @@ def test_a_run_warns_only_of_what_its_own_members_ask(
     page = browser.get("members.renewal_run", id=session.scalar(select(RenewalRun.id)))
     assert page.select("form[action$=start]")
     assert "Another kind of membership is asked for" not in page.text
+
+
+def test_a_request_is_off_the_desk_once_its_member_leaves(browser, make, member, request_tier):
+    row = member(YEAR)
+    request_tier(row)
+    browser.fill("members.resign", {"why": "We move.", "sure": "y"}, slug=row.organisation.slug)
+    browser.sign_in(make.staff("membership"))
+    assert "another kind of membership" not in browser.get("site.desk").main.text
+
+
+def test_who_took_a_request_back_is_not_told_that_we_owe_an_answer(
+    browser, make, member, request_tier, run_job_on, letters
+):
+    row = member(YEAR)
+    chair, wish = make.colleague(row.organisation, "representative"), request_tier(row)
+    browser.send("members.withdraw_tier_request", slug=row.organisation.slug, id=wish.id)
+    run_job_on(announce_status_changes, "2027-01-01")
+    assert "renew" in letters(chair.email)[-1].subject.lower()
+    assert "We owe you the answer" not in " ".join(letters(chair.email)[-1].text.split())
+
+
+def test_who_agreed_first_stays_on_record_when_one_decides_again(
+    browser, make, member, request_tier, gold
+):
+    gold.two_approve = True
+    wish = request_tier(member(YEAR))
+    for _each in range(2):
+        browser.sign_in(make.staff("administrator"))
+        browser.fill("members.tier_request", {}, id=wish.id)
+    browser.fill("members.decided_by_two", {"kinds": []})
+    assert wish.first_approved_by_id

@@ -234,8 +234,12 @@ def test_one_that_is_over_has_not_the_kind_of_a_year_that_never_began(
     assert kind == "Gold"
 
 
-def test_the_next_membership_of_another_follows_nobody_else(browser, make, gold, start_silver):
+def test_the_next_membership_of_another_stays_when_a_member_is_dissolved(
+    browser, make, fjord, gold, start_silver
+):
     start_silver("2027-01-01")
     other = make.Membership(number=7, ends_on=date(2027, 1, 1), end_reason="resigned")
     make.MembershipPeriod(membership=other, to_on=other.ends_on)
-    assert "follows" not in shown(browser, other.organisation)[1]
+    ending = {"reason": "dissolved", "ends_on": "2026-12-01"}
+    browser.fill("members.end_membership", ending, slug=other.organisation.slug)
+    assert "A new membership follows" in shown(browser, fjord)[1]
