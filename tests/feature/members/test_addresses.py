@@ -338,3 +338,21 @@ def test_a_first_password_proves_the_only_address_though_others_have_several(
     token = path_in(letters(person.email)[-1], "/reset/").split("/")[-1]
     browser.fill("members.reset", {"password": PASSWORD}, token=token)
     assert person.verified_at
+
+
+def test_who_is_back_after_a_year_gets_a_link_only_at_an_address_that_is_still_proven(
+    browser, letters, work, back_after_a_year
+):
+    browser.sign_out()
+    for address, more in ((FIRST, 0), (SECOND, 1)):
+        before = len(letters(address))
+        browser.fill("members.ask_for_link", {"email": address})
+        work()
+        assert len(letters(address)) == before + more
+
+
+def test_staff_find_somebody_by_how_a_second_address_begins(browser, make, second):
+    make.Person(name="Anna Ås", email="anna@firma.example")
+    browser.sign_in(make.staff("membership"))
+    page = browser.get("members.staff_people", begins="kari@firma").main.text
+    assert ("Kari Nes" in page, "Anna Ås" in page) == (True, False)

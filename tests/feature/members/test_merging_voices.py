@@ -204,8 +204,10 @@ def test_the_preview_tells_of_answers_that_end_with_the_seat_of_an_organisation(
     stays, goes = make.Organisation(), make.Organisation(number=None)
     for each in (stays, goes):
         make.WrittenAnswer(seat__person=make.colleague(each), seat__organisation=each)
+    held = {"seat__person": make.colleague(goes), "seat__organisation": goes}
+    make.WrittenAnswer(procedure__state="cancelled", procedure__cancel_reason="Wrong.", **held)
     preview = merge_organisations(app, session, make, stays, goes)
-    assert (preview["seats_end"], preview.get("answers_lapse")) == (1, 1)
+    assert (preview["seats_end"], preview.get("answers_lapse")) == (2, 1)
 
 
 def test_the_preview_tells_of_an_event_that_is_under_way(make, merge, survivor, lost):

@@ -223,4 +223,6 @@ def test_only_a_rating_that_a_member_sent_tells_how_satisfied_they_are(read, mak
     for whose in ({"sent_at": NOW}, {"saved_at": NOW}, in_person):
         response = make.ConsultationResponse(consultation=asked, **whose)
         make.ConsultationAnswer(response=response, question=question, number=4, text="")
-    assert read("satisfaction_answers") == (50, ["2026"])
+    blank = make.ConsultationResponse(consultation=asked, sent_at=NOW)
+    make.ConsultationAnswer(response=blank, question=question, number=None, text="")
+    assert read("satisfaction_answers") == (33.33, ["2026"])
