@@ -138,16 +138,21 @@ def test_a_comment_that_came_after_the_approval_stays_with_the_team(
     assert "The best of all." not in page.text
 
 
-def test_who_has_handed_in_is_told_of_a_correction_and_reads_it(browser, session, make, team, case):
-    application = case.application
-    case.score("1")
-    browser.sign_in(team)
+def send_anew(browser, session, make, application):
+    """Reopen an application as the staff who are signed in, and let its company send it anew."""
     sections = [str(session.scalars(select(Section.id)).one())]
     request = {"sections": sections, "request": "More", "until": f"{days(3):%Y-%m-%dT12:00}"}
     browser.fill("programmes.reopen", request, id=application.id)
     browser.sign_in(make.colleague(application.organisation, "administrator"))
     browser.fill("programmes.section", {"answer_short": "Anew"}, id=application.id, position=1)
     browser.fill("programmes.send", {"confirm": "y"}, id=application.id)
+
+
+def test_who_has_handed_in_is_told_of_a_correction_and_reads_it(browser, session, make, team, case):
+    application = case.application
+    case.score("1")
+    browser.sign_in(team)
+    send_anew(browser, session, make, application)
     reader = case.review.reviewer.person
     letter = session.scalars(select(OutgoingMail).filter_by(recipient=reader.email)).one()
     assert f"/programmes/reviews/{case.review.id}" in letter.text
@@ -294,10 +299,5 @@ def test_a_released_reviewer_is_not_told_of_a_correction(browser, session, make,
     case.score("1")
     browser.sign_in(team)
     browser.press("programmes.reviewers", f"Release {reviewer.person.name}", id=reviewer.stage_id)
-    sections = [str(session.scalars(select(Section.id)).one())]
-    request = {"sections": sections, "request": "More", "until": f"{days(3):%Y-%m-%dT12:00}"}
-    browser.fill("programmes.reopen", request, id=application.id)
-    browser.sign_in(make.colleague(application.organisation, "administrator"))
-    browser.fill("programmes.section", {"answer_short": "Anew"}, id=application.id, position=1)
-    browser.fill("programmes.send", {"confirm": "y"}, id=application.id)
+    send_anew(browser, session, make, application)
     assert reviewer.person.email not in session.scalars(select(OutgoingMail.recipient)).all()
