@@ -10,6 +10,7 @@ from sqlalchemy.orm import Session
 
 from portal.core import clock
 
+OSLO = ZoneInfo("Europe/Oslo")
 SESSION: Session | None = None
 
 
@@ -29,7 +30,10 @@ def days(number: float) -> datetime:
 
     Its date is that of the cluster, which is another than in UTC for an hour or two each night.
     """
-    return (clock.now() + timedelta(days=number)).astimezone(ZoneInfo("Europe/Oslo"))
+    now, span = clock.now(), timedelta(days=number)
+    elapsed, on_the_clock = (now + span).astimezone(OSLO), now.astimezone(OSLO) + span
+    # Around midnight, the hour that summer time adds or takes would make it a day more or less.
+    return elapsed if elapsed.date() == on_the_clock.date() else on_the_clock
 
 
 class Maker(factory.alchemy.SQLAlchemyModelFactory):
