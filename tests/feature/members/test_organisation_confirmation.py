@@ -142,6 +142,7 @@ def test_staff_find_the_members_for_whom_nobody_can_act(browser, make, make_list
     make.colleague(led, "representative")
     make.Affiliation(organisation=left, ends_at=make.days(-1))
     make.colleague(plain, "member")
+    make.colleague(make_listed(display_name="Shut out"), state="blocked")
     browser.sign_in(make.staff("membership"))
     page = browser.get("members.staff_organisations", show="unrepresented")
-    assert [row.a.text for row in page.select("tbody tr")] == ["Left", "Plain"]
+    assert [row.a.text for row in page.select("tbody tr")] == ["Left", "Plain", "Shut out"]

@@ -16,6 +16,7 @@ from portal.models import (
     JoinRequest,
     Organisation,
     OrganisationDomain,
+    PersonState,
     RequestState,
     members_on,
 )
@@ -38,7 +39,9 @@ def select_organisations(
         rows = rows.where(are_called(search, Organisation.id, found_in="organisation"))
     if without:
         acting = select(Affiliation.organisation_id).where(
-            Affiliation.ends_at.is_(None), Affiliation.role != AffiliationRole.MEMBER
+            Affiliation.ends_at.is_(None),
+            Affiliation.role != AffiliationRole.MEMBER,
+            Affiliation.person.has(state=PersonState.ACTIVE),
         )
         rows = rows.where(Organisation.id.in_(members_on(*without)), Organisation.id.not_in(acting))
     return rows.where(Organisation.confirmed_at.is_(None)) if unconfirmed else rows
