@@ -317,3 +317,11 @@ def test_a_message_sent_again_reaches_a_substitute(browser, session, make, ticke
     readers = select(OutgoingMail.recipient).where(OutgoingMail.subject.contains("Coats"))
     assert sorted(session.scalars(readers)) == sorted(expected)
     assert "1 e-mail is on its way." in browser.open("GET", browser.response.location).text
+
+
+def test_a_message_reaches_no_delegate_of_another_event(browser, session, make):
+    here, elsewhere = (make.delegate(make.ticket(make.Event())) for _each in range(2))
+    browser.sign_in(make.staff("events"))
+    words = {"subject": "Slides", "text": "Here they are.", "ids": [here.id, elsewhere.id]}
+    browser.send("events.message_delegates", words, slug=here.event.slug, expect=422)
+    assert session.scalars(select(OutgoingMail)).all() == []

@@ -4,6 +4,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from portal.events.queries.desk import NEXT
+
 NOW = datetime(2027, 6, 1, 9, tzinfo=UTC)
 
 
@@ -137,3 +139,11 @@ def test_many_nearer_events_hide_none_that_needs_the_team(browser, make, ticket)
         )
     browser.sign_in(make.staff("events"), now=NOW)
     assert list(lines(browser)) == ["To approve for IBC: 1"]
+
+
+def test_an_approval_is_asked_for_however_many_events_come_first(browser, make, ticket):
+    for _ in range(NEXT):
+        make.Event(starts_at=NOW + timedelta(days=80))
+    make.delegate(ticket, "requested")
+    browser.sign_in(make.staff("events"), now=NOW)
+    assert "To approve for IBC: 1" in lines(browser)

@@ -4,6 +4,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import Affiliation, Delegate, OutgoingMail
+from portal.platform.organisations import MERGE_REASON, ended_in_merge
 from tests.factories.base import days
 from tests.feature.governance.merges import merge_people
 
@@ -59,3 +60,12 @@ def test_a_message_after_the_event_reaches_a_merged_account(app, browser, sessio
     browser.send("events.message_delegates", words, slug=event.slug)
     [letter] = letters_to(session, OLD, "Slides")
     assert "/events/delegates/" not in letter, "nobody can sign in with that account"
+
+
+def test_only_the_role_that_ended_in_a_merge_counts_as_such(app, session, make):
+    left = make.Affiliation(ends_at=days(-2))
+    for same in ({"person": left.person}, {"organisation": left.organisation}):
+        make.Affiliation(ends_at=days(-1), reason=MERGE_REASON, **same)
+    session.commit()
+    with app.app_context():
+        assert not ended_in_merge(left.person_id, left.organisation_id)

@@ -66,3 +66,11 @@ def test_a_try_that_was_right_is_taken_back_and_those_of_others_stay(try_it, app
 
 def test_every_limit_is_tried():
     assert {allowed for limit in LIMITS for allowed in limit.allowed} == set(WINDOWS)
+
+
+def test_no_more_tries_are_taken_back_than_were_made(try_it, app):
+    assert try_it("10 per 5 minutes", 0, "one") == "may"
+    with app.app_context():
+        for _ in range(3):
+            throttle.take_back("10 per 5 minutes", "proof", "one")
+    assert [try_it("10 per 5 minutes", 0, "one") for _ in range(11)].count("may") == 10

@@ -1,5 +1,7 @@
 """The index follows every deed, and no deed that was taken back."""
 
+from uuid import uuid4
+
 import pytest
 from sqlalchemy import delete, func, select, text
 from sqlalchemy.exc import IntegrityError
@@ -169,3 +171,16 @@ def test_words_of_what_was_deleted_leave_the_index_within_a_day(app, index, sess
         if db.engine.dialect.name == "sqlite":
             blocks = db.session.scalars(text("SELECT block FROM search_index_data")).all()
             assert not [block for block in blocks if b"lamp" in block]
+
+
+def test_rebuilding_drops_what_is_gone_and_keeps_the_documents_of_the_rest(
+    app, index, session, make_listed
+):
+    make_listed(display_name="Berg")
+    index()
+    before = set(session.scalars(select(SearchDocument.number)))
+    gone = session.scalars(select(SearchDocument).filter_by(kind="page")).first()
+    gone.subject_id, number = uuid4(), gone.number
+    session.commit()
+    app.test_cli_runner().invoke(args=["search", "rebuild"])
+    assert before - set(session.scalars(select(SearchDocument.number))) == {number}

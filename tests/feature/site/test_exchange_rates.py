@@ -137,3 +137,11 @@ def test_who_knows_the_rate_of_yesterday_asks_for_the_latest_alone(session, open
     assert dict(open_registers.requests)["/EXR/B.EUR.NOK.SP"]["lastNObservations"] == "1"
     stored = session.scalars(select(ExchangeRate).filter_by(quoted_on=today)).one()
     assert stored.rate == Decimal("11.648")
+
+
+def test_a_typed_rate_is_compared_with_one_of_its_own_currency(app, open_registers, work):
+    open_registers.bodies["/EXR/B.EUR.NOK.SP"] = quoted("EUR", "11.6480", on="2026-12-17")
+    open_registers.bodies["/EXR/B.DKK.NOK.SP"] = quoted("DKK", "156.05", 2)
+    work()
+    with app.app_context():
+        assert exchange_rates.rate_to_compare("EUR", SUNDAY).rate == Decimal("11.648")

@@ -7,7 +7,7 @@ from threading import Barrier
 
 import pytest
 from bs4 import BeautifulSoup
-from sqlalchemy import func, select
+from sqlalchemy import func, select, update
 
 from portal.cli.setup import fresh_code
 from portal.core import clock
@@ -22,8 +22,10 @@ from portal.models import (
     StaffGrant,
     StaffRole,
     StoredFile,
+    TokenPurpose,
 )
 from portal.platform import passwords
+from portal.platform.database import transaction
 from tests.support.browser import Browser
 from tests.support.refusals import error_at, keep_open, overtaken, typed_in
 
@@ -303,3 +305,13 @@ def test_a_code_that_is_replaced_just_then_opens_nothing(visitor, code, empty):
     assert "Copy the newest one" in error_at(page, "code")
     assert typed_in(page)["name"] == ANSWERS["name"]
     assert read_values(empty, select(Person.id), select(Cluster.id)) == [None, None]
+
+
+def test_a_link_of_another_purpose_is_no_code_and_outlives_a_new_one(empty, visitor, code):
+    with empty.app_context():
+        with transaction():
+            db.session.execute(update(OneTimeToken).values(purpose=TokenPurpose.RESET))
+        fresh_code(now=clock.now())
+    page = visitor.fill("site.setup", ANSWERS | {"code": code}, expect=422)
+    assert error_at(page, "code")
+    assert read_values(empty, select(func.count(OneTimeToken.id))) == [2]
