@@ -7,6 +7,7 @@ whatever is chosen on that one alone, `--db both` on both.
 
 import gc
 from collections.abc import Callable, Iterator
+from contextvars import ContextVar
 from datetime import datetime
 from pathlib import Path
 from unittest.mock import patch
@@ -151,7 +152,8 @@ def at(monkeypatch: pytest.MonkeyPatch) -> Callable[[datetime], None]:
     """Set the clock: `at(datetime(2026, 12, 1, 12, tzinfo=UTC))`."""
 
     def set_clock(moment: datetime) -> None:
-        monkeypatch.setattr(clock, "now", lambda: moment)
+        # Not `clock.now` itself: the defaults of columns hold that function, and would not follow.
+        monkeypatch.setattr(clock, "TOLD", ContextVar("told", default=moment))
 
     return set_clock
 

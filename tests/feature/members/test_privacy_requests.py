@@ -25,6 +25,7 @@ from portal.models import (
 )
 from portal.platform import files, jobs
 from portal.platform.database import transaction
+from tests.factories.base import OSLO
 from tests.factories.members import LONG_AGO, today
 from tests.feature.members.conftest import PASSWORD
 from tests.support.browser import Browser
@@ -152,7 +153,7 @@ def test_what_came_by_letter_counts_from_the_day_it_came(keeper, session, make):
     came = today() - timedelta(days=9)
     wrote = {"email": "writes@example.org", "kind": "access", "received_on": came.isoformat()}
     keeper.fill("members.enter_privacy_request", wrote)
-    assert (clock.now() - only(session, PrivacyRequest).received_at).days == 9
+    assert only(session, PrivacyRequest).received_at.astimezone(OSLO).date() == came
     late = wrote | {"received_on": "2090-01-01", "kind": "erase"}
     keeper.send("members.enter_privacy_request", late, expect=422)
 
