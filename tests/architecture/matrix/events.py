@@ -123,11 +123,11 @@ PEOPLE = {
 WORDS = {
     "title_en": "A fair", "title_nb": "En messe", "standfirst_en": "Come.", "standfirst_nb": "Kom.",
     "text_en": "", "text_nb": "", "show": "", "contact_id": "{events}", "offer_hours": "48",
-    "registration_opens_at": "2031-01-01T08:00", "registration_closes_at": "2031-05-01T08:00",
+    "registration_opens_at": "2091-01-01T08:00", "registration_closes_at": "2091-05-01T08:00",
 }  # fmt: skip
 PLACE = {
     "zone": "Europe/Oslo", "place": "Bergen", "country": "NO", "address": "",
-    "starts_at": "2031-06-01T08:00", "ends_at": "2031-06-02T16:00",
+    "starts_at": "2091-06-01T08:00", "ends_at": "2091-06-02T16:00",
 }  # fmt: skip
 OPEN = {"registration_opens_at": "2026-01-01T08:00", "registration_closes_at": "{fair_closes}"}
 QUOTA = {"name_en": "Hall", "name_nb": "Sal", "size": "9"}

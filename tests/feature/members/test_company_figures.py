@@ -267,7 +267,7 @@ def test_many_members_are_asked_about_a_few_at_a_time_and_the_next_day_only_what
     assert open_registers.paths() == []
     assert len(years(session)) == 60
 
-    tomorrow = clock.now() + timedelta(days=1)
+    tomorrow = clock.now() + timedelta(hours=25)  # as long as the longest day
     monkeypatch.setattr(clock, "now", lambda: tomorrow)
     changed = {"organisasjonsnummer": numbers[7], "oppdateringsid": 1}
     open_registers.bodies["/oppdateringer/enheter"] = {
@@ -275,7 +275,7 @@ def test_many_members_are_asked_about_a_few_at_a_time_and_the_next_day_only_what
     }
     with app.test_request_context():
         jobs.ask_registers()
-    work(days=1)
+    work(days=2)
     assert open_registers.paths() == [
         "/oppdateringer/enheter", "/enheter", f"/regnskap/{numbers[7]}",
         f"/konsernstruktur/{numbers[7]}",

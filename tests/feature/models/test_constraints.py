@@ -275,12 +275,12 @@ def test_a_moment_comes_back_as_the_same_moment_and_one_without_a_zone_is_turned
     make, session
 ):
     oslo = timezone(timedelta(hours=2))
-    call = make.Call(closes_at=datetime(2030, 6, 1, 12, tzinfo=oslo))
+    call = make.Call(closes_at=datetime(2090, 6, 1, 12, tzinfo=oslo))
     session.flush()
     session.expire(call)
-    assert call.closes_at.isoformat() == "2030-06-01T10:00:00+00:00"
+    assert call.closes_at.isoformat() == "2090-06-01T10:00:00+00:00"
     with pytest.raises(StatementError, match="no time zone"):
-        make.Call(closes_at=datetime(2030, 6, 1))  # noqa: DTZ001 - the mistake in question
+        make.Call(closes_at=datetime(2090, 6, 1))  # noqa: DTZ001 - the mistake in question
 
 
 def test_keys_sort_by_age(make, session):

@@ -135,7 +135,7 @@ def enter(browser, place, amount, expect=302, **more):
 def old_places(browser, make, number):
     browser.sign_in(make.staff("programmes"))
     make.AidScheme(key="small")
-    cohort = make.Cohort(starts_on=date(2025, 3, 1), ends_on=date(2028, 3, 1))
+    cohort = make.Cohort(starts_on=date(2025, 3, 1), ends_on=date(2090, 3, 1))
     facts = {"joined_on": cohort.starts_on, "state": ParticipationState.ACTIVE}
     return [make.Participation(cohort=cohort, **facts) for _ in range(number)]
 

@@ -229,8 +229,8 @@ def test_what_is_still_to_come_stands_apart_while_the_period_is_not_over(
             evidence="Sold.", submitted_at=days(-10),
         )  # fmt: skip
     session.commit()
-    ends = days(30).date()
-    report = made(app, browser, session, programme, to_on=ends.isoformat())
+    period = {"from_on": days(-30).date().isoformat(), "to_on": days(30).date().isoformat()}
+    report = made(app, browser, session, programme, **period)
     values = numbers(report)
     assert (values["milestones.open"], values["milestones.ahead"]) == (1, 1)
     said = browser.get("programmes.funder_report", id=report.id).text

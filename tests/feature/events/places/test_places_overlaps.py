@@ -41,6 +41,7 @@ def test_nobody_hears_that_registration_closes_for_what_is_a_draft_again(actions
 def test_two_workers_with_the_same_list_remind_once(actions, make, staff):
     event = make.Event(contact=staff, registration_closes_at=days(1))
     delegate = make.delegate(make.ticket(event), "offered")
+    delegate.offer_expires_at = days(0.5)
     for _worker in range(2):
         actions.run_as_system(reminders.remind_of_closing, event, now=clock.now())
         actions.run_as_system(reminders.remind_of_offer, delegate, now=clock.now())
