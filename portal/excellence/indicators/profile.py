@@ -1,12 +1,12 @@
 """What platforms of clusters ask of us, from the same numbers as the indicators."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from portal.core.wording import N_, Sentence
 from portal.excellence.indicators.presentation import write_rows
 from portal.models import IndicatorReading, OrganisationKind
-from portal.platform.language import translate
+from portal.platform.language import translate, translate_sentence
 
 #: What a profile is made of, in the order in which platforms ask: heading and calculation.
 PARTS = (
@@ -75,8 +75,12 @@ def unmet_minimums(readings: Mapping[str, IndicatorReading]) -> Iterator[Sentenc
         yield Sentence(FEW_POSTS, {"number": posts})
 
 
-def as_rows(parts: Sequence[ProfilePart]) -> Iterator[Sequence[object]]:
-    """Yield the profile for a file, the headings first."""
+def as_rows(
+    parts: Sequence[ProfilePart], unmet: Iterable[Sentence] = ()
+) -> Iterator[Sequence[object]]:
+    """Yield the profile for a file: the headings first, the unmet minimums last."""
     yield translate(N_("About")), translate(N_("What")), translate(N_("How many"))
     for part in parts:
         yield from ((part.heading, name, count) for name, count in part.rows)
+    for sentence in unmet:
+        yield translate(N_("What is missing")), translate_sentence(sentence), None

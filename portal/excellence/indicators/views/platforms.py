@@ -32,7 +32,7 @@ def export_profile() -> ResponseReturnValue:
     """Download the same as a spreadsheet."""
     readings = queries.readings(profile.KEYS, queries.today())
     with language.in_language(choose_language()):
-        rows = list(profile.as_rows(profile.parts_of(readings)))
+        rows = list(profile.as_rows(profile.parts_of(readings), profile.unmet_minimums(readings)))
     return download(request.args.get("kind", "csv"), "cluster-profile", rows)
 
 

@@ -152,6 +152,11 @@ def test_a_profile_for_platforms_says_what_is_missing(app, session, office, make
     work_out(app, session)
     too_few = "14 members have a proof of commitment. Platforms ask for at least 15."
     assert too_few in office.get("label.platforms").text
+    office.get("label.export_profile", kind="csv")
+    missing = [line for line in office.response.text.splitlines() if "Platforms ask" in line]
+    assert (missing[0], len(missing)) == (f"What is missing;{too_few};", 3)
+    office.get("label.export_profile", kind="csv", language="nb")
+    assert "Hva som mangler;14 medlemmer" in office.response.text
     make.InitiativePartner(organisation=last, created_at=NOW)
     work_out(app, session)
     page = office.get("label.platforms").text
