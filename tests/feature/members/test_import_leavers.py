@@ -94,6 +94,21 @@ def test_the_preview_counts_a_member_whose_only_administrator_is_one_no_more(
     assert "nobody who can act for it" in browser.get("members.member_import", id=row.id).text
 
 
+def test_a_member_whose_only_administrator_is_blocked_is_counted_and_gets_no_other(
+    browser, session, work, bring
+):
+    headings = ["Bedrift", "Kontaktperson", "E-post", "Medlemskap", "Fra"]
+    bring(headings, ["Fjord", "Kari Ås", "kari@fjord.example", "gull", "2026-01-01"])
+    session.scalars(select(Person).where(Person.name == "Kari Ås")).one().state = "blocked"
+    session.commit()
+    colleague = [headings[:3], ["Fjord", "Per Li", "per@fjord.example"]]
+    row = checked(browser, session, work, csv(*colleague))
+    assert "nobody who can act for it" in browser.get("members.member_import", id=row.id).text
+    bring(*colleague)
+    role = select(Affiliation.role).join(Affiliation.person).where(Person.name == "Per Li")
+    assert session.scalar(role) == "member"
+
+
 @pytest.mark.parametrize("order", [1, -1])
 @pytest.mark.parametrize(("other", "is_asked"), [("Representant", True), ("Administrator", False)])
 def test_a_list_that_leaves_no_administrator_asks_for_a_successor(

@@ -54,6 +54,7 @@ class OrganisationRecord:
     membership that was not ended, `periods` are those of all that it had, `invoices` where those of
     this one go, `endings` the first days without the others. `acting` are those who can act for
     it, by id or else by address, each with whether that is somebody and not its own address.
+    `blocked` are those of them who cannot sign in; they keep their role, since a block may end.
     `former` are the addresses of those who had a role there that was ended.
     """
 
@@ -66,6 +67,7 @@ class OrganisationRecord:
     unconfirmed_name: str = ""  # as it is here, whatever the list calls it
     is_member: bool = False
     acting: dict[UUID | str, bool] = field(default_factory=dict)
+    blocked: set[UUID] = field(default_factory=set)
     endings: set[date] = field(default_factory=set)
     periods: list["PeriodRecord"] = field(default_factory=list)
     invoices: dict[str, str] = field(default_factory=dict)
@@ -78,7 +80,7 @@ class OrganisationRecord:
     @property
     def has_nobody(self) -> bool:
         """Tell that it is a member for which nobody could act, not even by its own address."""
-        return self.is_member and not self.acting
+        return self.is_member and self.acting.keys() <= self.blocked
 
     @property
     def is_represented(self) -> bool:
@@ -273,12 +275,15 @@ def add_roles(companies: dict[UUID, OrganisationRecord], addresses: Iterable[str
 def add_acting(companies: dict[UUID, OrganisationRecord]) -> None:
     """Read who can act for these organisations."""
     acting = (
-        select(Affiliation.organisation_id, Person.id, Person.name, Person.last_signed_in_at)
+        select(Affiliation.organisation_id, Person)
         .join(Affiliation.person)
         .where(Affiliation.ends_at.is_(None), Affiliation.role.in_(ACTING))
     )
-    for id, person_id, name, was_here in in_parts(acting, Affiliation.organisation_id, companies):
-        companies[id].acting[person_id] = bool(was_here) or name != companies[id].name
+    for id, person in in_parts(acting, Affiliation.organisation_id, companies):
+        company = companies[id]
+        company.acting[person.id] = bool(person.last_signed_in_at) or person.name != company.name
+        if person.state is not PersonState.ACTIVE:
+            company.blocked.add(person.id)
 
 
 def add_memberships(companies: dict[UUID, OrganisationRecord]) -> None:
