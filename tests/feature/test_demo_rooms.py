@@ -179,7 +179,7 @@ def test_stories_and_events_are_found(demo_app: Flask) -> None:
         ).all()
     )
     assert kinds["article"] == 25
-    assert kinds["event"] == 14
+    assert kinds["event"] == 16
 
 
 def test_applications_for_membership_stand_in_every_way(demo_app: Flask) -> None:

@@ -1,6 +1,6 @@
-"""The AI centre, the catalogue, and what companies asked for."""
+"""The AI centre, a project that is over, the catalogue, and what companies asked for."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from decimal import Decimal
 
@@ -35,11 +35,15 @@ EURO = Decimal("11.6")
 
 
 def schedule(demo: Demo) -> None:
-    """Add the centre with all that belongs to it, then each request."""
+    """Add the project, the centre with all that belongs to it, then each request."""
     script, at = read("initiatives"), demo.calendar.at
-    centre = script["initiative"]
-    demo.add(at(centre["made"]), make_centre, script)
-    demo.add(at(centre["published"]), publish_centre)
+    project, centre = script["project"], script["initiative"]
+    demo.add(at(project["made"]), make_initiative, project, project["partner"])
+    demo.add(at(project["published"]), move_initiative, project, "publish")
+    demo.add(at(project["ended"]), move_initiative, project, "end")
+    demo.add(at(centre["made"]), make_initiative, centre, script["partner"])
+    demo.add(at(centre["made"]), equip_centre, script)
+    demo.add(at(centre["published"]), move_initiative, centre, "publish")
     demo.add(at(centre["stories_chosen"]), choose_stories, centre)
     for entry in script["request"]:
         demo.add(at(entry["at"]), request_help, entry)
@@ -56,16 +60,16 @@ def centre() -> Initiative:
     return one(Initiative, slug="the-ai-centre")
 
 
-def make_centre(demo: Demo, script: Entry, *, now: datetime) -> None:
-    """Begin the centre with its partners and people, and offer what it and the office have."""
-    actor, words = demo.actor(PROGRAMME_LEAD, now=now), script["initiative"]
+def make_initiative(demo: Demo, words: Entry, partners: Sequence[Entry], *, now: datetime) -> None:
+    """Begin an initiative with its partners and their contracts."""
+    actor = demo.actor(PROGRAMME_LEAD, now=now)
     initiative = initiatives.make_initiative(
         InitiativeWords(**texts(words, "name", "summary", "text")),
         key=uuid7(),
         actor=actor,
         now=now,
     )
-    for entry in script["partner"]:
+    for entry in partners:
         key = entry.get("organisation")
         name = demo.organisations[key].display_name if key else entry["name"]
         role = PartnerRole.of(entry["role"])
@@ -75,6 +79,11 @@ def make_centre(demo: Demo, script: Entry, *, now: datetime) -> None:
             day = demo.calendar.day
             terms = ContractTerms(title=title, starts_on=day(first), ends_on=day(last))
             initiatives.add_contract(partner, terms, key=uuid7(), actor=actor, now=now)
+
+
+def equip_centre(demo: Demo, script: Entry, *, now: datetime) -> None:
+    """Give the centre its people, and offer what it and the office have."""
+    initiative, actor = centre(), demo.actor(PROGRAMME_LEAD, now=now)
     for entry in script["person"]:
         colleague = NewTeamMember(
             email=demo.person(entry["name"]).email, role=InitiativeRole.of(entry["role"]),
@@ -101,11 +110,11 @@ def terms_of(entry: Entry) -> ItemTerms:
     )  # fmt: skip
 
 
-def publish_centre(demo: Demo, *, now: datetime) -> None:
-    """Open the centre."""
-    initiatives.move_initiative(
-        centre(), "publish", actor=demo.actor(PROGRAMME_LEAD, now=now), now=now
-    )
+def move_initiative(demo: Demo, words: Entry, move: str, *, now: datetime) -> None:
+    """Publish or end an initiative."""
+    initiative = one(Initiative, name_en=words["name_en"])
+    actor = demo.actor(PROGRAMME_LEAD, now=now)
+    initiatives.move_initiative(initiative, move, actor=actor, now=now)
 
 
 def choose_stories(demo: Demo, entry: Entry, *, now: datetime) -> None:

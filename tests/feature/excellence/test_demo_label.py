@@ -70,11 +70,26 @@ def test_frozen_values_have_their_lists_and_documents_stand_for_what_was_kept_el
     live = {each["code"]: each for each in questions if each["calculation"]}
     assert len(live) == 23
     elsewhere = {code for code, each in live.items() if not each["value"]}
-    assert elsewhere == {"2.10", "4.8", "4.12", "5.2"}
+    assert elsewhere == {"4.12", "5.2"}
     for code, each in live.items():
         assert each["documents"] if code in elsewhere else each["listed"]["counted"], code
     # An expert asks why one of fifteen has not signed.
     assert (live["1.1"]["value"], live["1.1"]["listed"]["totals"]) == (93_33, [14, 1])
+
+
+def test_page_one_of_its_archive_has_members_programmes_fairs_and_initiatives_by_year(demo_app):
+    archive = ZipFile(BytesIO(files.read(assessment(AssessmentState.PASSED).pack_file)))
+    table = BeautifulSoup(archive.read("index.html"), "html.parser").table
+    years, *rows = [list(row.stripped_strings) for row in table.select("tr")]
+    assert years[-4:] == ["2022", "2023", "2024", "2025"]
+    # Counted by hand in the demo's content.
+    assert rows == [
+        ["Members at the end of the year", "1", "8", "15", "15"],
+        ["Companies that began in a programme", "–", "–", "2", "0"],
+        ["Fairs and other events", "–", "–", "1", "0"],
+        ["Companies that took part in them", "–", "–", "3", "0"],
+        ["Initiatives under way", "–", "–", "1", "1"],
+    ]
 
 
 def test_its_archive_has_the_lists_and_the_documents(demo_app):

@@ -15,6 +15,7 @@ FILES = [
     "initiatives", "strategy", "votes", "label", "assessments", "report", "change_requests",
     "first_strategy", "forms/incubator", "forms/accelerator", "forms/lab", "forms/pilot",
     "cohorts/naust-4", "cohorts/naust-5", "cohorts/medvind-5", "cohorts/langfart-1",
+    "cohorts/naust-2", "events/gothenburg",
     "applications/lab-1", "applications/medvind-5", "applications/medvind-6",
     "applications/naust-4", "applications/naust-5-a", "applications/naust-5-b",
     "articles/cluster", "articles/coming", "articles/inside",
