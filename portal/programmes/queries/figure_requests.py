@@ -266,6 +266,19 @@ def predates_merge() -> ColumnElement[bool]:
     return merged_since | (is_entered & was_to_another)
 
 
+def is_of_merged_company(beside: FigureRequest) -> ColumnElement[bool]:
+    """Return what is true of a request untouched since it was to another company than `beside`."""
+    own = aliased(AuditEvent)
+    companies = select(own.organisation_id).where(
+        own.subject_type == FigureRequest.__tablename__, own.subject_id == beside.id
+    )
+    in_history = exists().where(
+        AuditEvent.subject_type == FigureRequest.__tablename__,
+        AuditEvent.subject_id == FigureRequest.id,
+    )
+    return in_history & ~in_history.where(AuditEvent.organisation_id.in_(companies))
+
+
 def end_reported_elsewhere(place: Participation | Application) -> CompanyFate | None:
     """Return that a company closed or was sold, if its last answer since it joined says so."""
     came_on = place.joined_on if isinstance(place, Participation) else today(now=place.created_at)

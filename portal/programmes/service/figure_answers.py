@@ -292,6 +292,7 @@ def ask_elsewhere(request: FigureRequest, *, now: datetime) -> None:
         FigureRequest.state == FigureRequestState.WAIVED,
         FigureRequest.fate.in_(OVER),
         is_near | (FigureRequest.created_at >= request.created_at),
+        ~queries.is_of_merged_company(request),
     )
     for each in db.session.scalars(others.with_for_update()):
         each.fate = None
@@ -309,6 +310,7 @@ def waive_elsewhere(request: FigureRequest, *, corrects: bool, actor: Actor, now
         (FigureRequest.fate == CompanyFate.UNREACHABLE) & (FigureRequest.as_of > request.as_of),
     )
     is_copy = (FigureRequest.state == FigureRequestState.WAIVED) & is_outdated
+    is_copy &= ~queries.is_of_merged_company(request)
     others = select(FigureRequest).where(
         FigureRequest.organisation_id == request.organisation_id,
         FigureRequest.id != request.id,

@@ -116,3 +116,30 @@ def test_the_buyer_is_asked_still_when_the_one_that_went_said_that_it_was_sold(
     run_jobs()
     asked = session.scalars(select(FigureRequest).filter_by(participation=place)).one()
     assert asked.state == state
+
+
+@pytest.mark.parametrize("corrected_to", [None, "sold"])
+def test_a_mistake_about_the_buyer_leaves_what_became_of_the_one_that_went(
+    browser, make, team, place, figure_request, merge, later, corrected_to
+):
+    def enter(fate, on):
+        given = {"fate": fate, "source_note": "By telephone"}
+        browser.sign_in(team)
+        browser.fill("programmes.enter_figures", given, id=on.id)
+
+    lost = make.Participation(state="active", joined_on=date(2026, 3, 2))
+    at_end = {"moment": "end", "as_of": date(2026, 4, 1)}
+    told = make.FigureRequest(participation=lost, **at_end)
+    copy = make.FigureRequest(participation__organisation=lost.organisation, **at_end)
+    enter("closed", on=told)
+    later(2026, 6, 1)
+    merge(place, lost)
+    later(2026, 6, 2)
+    asked_since = make.FigureRequest(participation__organisation=place.organisation, **at_end)
+    enter("closed", on=figure_request)
+    if corrected_to:
+        enter(corrected_to, on=figure_request)
+    else:
+        browser.press("programmes.figure_request", "Ask again", id=figure_request.id)
+    assert (copy.state, copy.fate) == ("waived", "closed")
+    assert asked_since.fate == corrected_to
