@@ -94,6 +94,20 @@ def test_the_preview_counts_a_member_whose_only_administrator_is_one_no_more(
     assert "nobody who can act for it" in browser.get("members.member_import", id=row.id).text
 
 
+@pytest.mark.parametrize("is_in_list", [True, False])
+@pytest.mark.parametrize(("last_day", "warns"), [("2026-06-10", True), ("2026-06-09", False)])
+def test_a_member_that_has_given_notice_needs_somebody_until_its_last_day(
+    browser, session, work, bring, is_in_list, last_day, warns
+):
+    rows = [SPELL, ["Fjord", "gull", "2026-01-01", "", last_day]]
+    if not is_in_list:
+        bring(*rows)
+        rows = [["Bedrift", "Sted"], ["Fjord", "Bergen"]]
+    row = checked(browser, session, work, csv(*rows))
+    page = browser.get("members.member_import", id=row.id)
+    assert ("nobody who can act for it" in page.text) is warns
+
+
 def test_a_member_whose_only_administrator_is_blocked_is_counted_and_gets_no_other(
     browser, session, work, bring
 ):

@@ -78,11 +78,6 @@ class OrganisationRecord:
         return str(self.facts["display_name"])
 
     @property
-    def has_nobody(self) -> bool:
-        """Tell that it is a member for which nobody could act, not even by its own address."""
-        return self.is_member and self.acting.keys() <= self.blocked
-
-    @property
     def is_represented(self) -> bool:
         """Tell that somebody can act for it; its own address is not taken for somebody."""
         return any(self.acting.values())
@@ -91,6 +86,11 @@ class OrganisationRecord:
     def name_keys(self) -> set[str]:
         """Its names as they are compared."""
         return {name_key(self.facts[each]) for each in ("display_name", "legal_name")}
+
+    def has_nobody(self, today: date) -> bool:
+        """Tell that it is a member, also under notice, for which no account could act."""
+        is_under_notice = any(end > today for end in self.endings)
+        return (self.is_member or is_under_notice) and self.acting.keys() <= self.blocked
 
     def was_left_by(self, address: str) -> bool:
         """Tell whether somebody belonged to it, and does not any more."""
