@@ -43,6 +43,11 @@ class ProfilePart:
     heading: str
     rows: Sequence[tuple[str, int | None]]
 
+    @property
+    def is_counted(self) -> bool:
+        """Whether its rows have numbers; services are only named."""
+        return all(count is not None for _name, count in self.rows)
+
 
 def parts_of(readings: Mapping[str, IndicatorReading]) -> Sequence[ProfilePart]:
     """Return the profile as people read it."""

@@ -172,7 +172,10 @@ def test_a_profile_for_platforms_says_what_is_missing(app, session, office, make
     make.CatalogueItem(created_at=NOW, name_en="Closed", is_open=False)
     make.CatalogueItem(created_at=NOW, name_en="Of a draft", initiative__state="draft")
     work_out(app, session)
-    assert "Platforms ask for" not in office.get("label.platforms").text
+    page = office.get("label.platforms")
+    assert "Platforms ask for" not in page.text
+    services = [each.text for each in page.select("[aria-labelledby=part-4] li")]
+    assert services == ["Advice, Other help", "Hours with an expert, Time with an expert"]
     office.get("label.export_profile", kind="csv")
     assert office.response.text.splitlines()[1:] == [
         "Members by kind;Start-up;14",
