@@ -1,6 +1,6 @@
 """What those who prepare a meeting say of who came."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Self
 from uuid import UUID
 
@@ -36,6 +36,8 @@ class AttendanceForm(BlankForm):
     words = ""
     away: set[UUID] = set()
     came: set[UUID] = set()
+    #: Names with what each answered to the call, for the time before the meeting.
+    answers: Sequence[tuple[str, Presence | None]] = ()
 
     @classmethod
     def about(cls, *subjects: BodyMeeting, **_kwargs: object) -> "AttendanceForm":
@@ -53,6 +55,8 @@ class AttendanceForm(BlankForm):
         self.there.choices = [
             SelectChoice(each.seat.id, names[each.seat.person_id]) for each in places
         ]
+        if not self.members:
+            self.answers = [(names[each.seat.person_id], each.presence) for each in places]
         self.away = {each.seat.id for each in places if each.presence is Presence.APOLOGIES}
         came = {Presence.COMING, Presence.PRESENT}
         # Where a seat was corrected since, what was noted stands with the person's earlier one.
@@ -111,6 +115,7 @@ class MembersForm(AttendanceForm):
         form.members.choices = [
             SelectChoice(row.id, name_member(row)) for row in form.member_page.rows
         ]
+        form.answers = [(row.display_name, row.presence) for row in form.member_page.rows]
         if not form.is_submitted():
             came = [row.id for row in form.member_page.rows if row.presence is Presence.PRESENT]
             form.members.data = came
