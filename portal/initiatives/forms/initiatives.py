@@ -166,6 +166,7 @@ class RoleForm(Form):
 
     role = SelectField(
         _("What do they do?"), coerce=WordField(InitiativeRole), choices=choices(InitiativeRole),
+        default=InitiativeRole.EXPERT,
         description=_("Both roles answer requests. Leaders also manage the initiative’s page."),
     )  # fmt: skip
     title = TrimmedField(_("Their title"), [LINE])

@@ -59,6 +59,14 @@ def test_who_belongs_to_two_organisations_works_for_the_partner(browser, make, s
     assert session.scalars(own).one().organisation_id == college.id
 
 
+def test_who_is_added_does_not_lead_unless_that_is_chosen(browser, make, session, lead):
+    colleague = make.Person()
+    browser.sign_in(lead.person)
+    browser.fill("initiatives.add_person", {"email": colleague.email}, slug=lead.initiative.slug)
+    role = select(InitiativePerson.role).filter_by(person_id=colleague.id)
+    assert session.scalar(role) is InitiativeRole.EXPERT
+
+
 def test_nobody_with_a_blocked_account_is_added(browser, make, lead):
     words = {"email": make.Person(state=PersonState.BLOCKED).email, "role": "expert"}
     browser.sign_in(lead.person)
