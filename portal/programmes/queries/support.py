@@ -343,9 +343,9 @@ def has_unsettled_hours(place: Participation, *, now: datetime) -> bool:
     return bool(db.session.scalar(select(hours)))
 
 
-def brings_desk(place: Participation) -> bool:
-    """Tell whether a place brings a desk that is aid."""
-    return any(line.what is SupportKind.DESK for line in place_lines(place))
+def aided_kinds(place: Participation) -> set[SupportKind]:
+    """Return the kinds of what a place brings that is aid."""
+    return {line.what for line in place_lines(place)}
 
 
 def place_lines(place: Participation) -> Sequence[SupportLine]:

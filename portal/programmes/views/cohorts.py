@@ -167,7 +167,7 @@ def participation(participation: Participation) -> ResponseReturnValue:
         returns=participation.left_on and participation.cohort.state not in OVER,
         takes_part=policy.takes_part(actor, participation), guides=guides,
         closed=closure_figure(record_to_use(participation.organisation)) if guides else None,
-        has_desk=guides and support_queries.brings_desk(participation),
+        aided_kinds=support_queries.aided_kinds(participation) if guides else (),
         waits_for_agreement=guides and queries.waits_for_agreement(participation),
         signs=policy.signs_agreement(actor, participation), is_told=should_notify(participation),
         signers=() if guides else queries.people_to_sign(participation, now=now),

@@ -407,6 +407,13 @@ def test_months_that_a_company_pays_in_full_are_no_aid_beyond_its_place(browser,
     assert browser.open("GET", browser.response.location).select_one("#number")["value"] == "1"
 
 
+@pytest.mark.parametrize("kind", ["desk", "hours"])
+def test_the_page_of_a_place_leads_only_to_what_it_brings(browser, signed, kind):
+    page = browser.get("programmes.participation", id=signed((kind, 1, "small")).id)
+    links = page.select("main a[href$='/desk'], main a[href$='/hours']")
+    assert [link["href"].rpartition("/")[2] for link in links] == [kind]
+
+
 def test_one_month_at_a_desk_is_in_the_singular(browser, signed):
     page = browser.get("programmes.note_desk", id=signed(("desk", 1, "small")).id)
     assert "1 month at a desk, and no use" in page.main.get_text(" ", strip=True)

@@ -182,6 +182,13 @@ def test_a_cohort_ends_after_it_starts(browser, cohort):
     assert "The last day must come after the first." in page.select_one("#ends_on-error").text
 
 
+@pytest.mark.parametrize(("state", "main"), [("planned", "Draft a call"), ("running", "Companies")])
+def test_the_main_action_of_a_cohort_follows_its_state(browser, cohort, state, main):
+    cohort.state = state
+    page = browser.get("programmes.manage_cohort", id=cohort.id)
+    assert [each.text for each in page.select(".heading .btn-primary")] == [main]
+
+
 def test_a_cohort_starts_and_completes_by_its_buttons(browser, session, cohort):
     browser.press("programmes.manage_cohort", "Start cohort", id=cohort.id)
     assert cohort.state == "running"
