@@ -167,6 +167,7 @@ def test_a_programme_tells_its_story_calls_and_cohorts(browser, make, at, call):
     assert not page.select(".prose script")
     assert [link.text for link in page.select("main section .rows a")] == ["Spring intake"]
     assert page.select("aside .rows li")
+    assert [each.text for each in page.main.select("h2")] == ["Calls", "Cohorts"]
 
 
 def test_an_archived_programme_is_gone_for_the_public(browser, make, session):
