@@ -154,7 +154,7 @@ def test_a_member_that_has_given_notice_is_downloaded_with_its_last_day(
     assert [leaves[each] for each in columns] == ["Gold", "pay@ol.example", last.isoformat()]
     assert [left[each] for each in columns] == ["", "", ""]
     assert leaves["Last day of membership"] == last.isoformat()
-    assert row.tallies == {"same": 2}
+    assert row.tallies == {"same": 2, "unrepresented": 1}, "only the one that is a member still"
 
 
 def test_the_download_opens_clean_in_excel(browser, make):

@@ -421,20 +421,6 @@ def test_answers_of_members_that_left_or_were_merged_since_are_not_counted(
     assert page.find("dt", string=label).find_next("dd").text == "1"
 
 
-def test_before_the_meeting_each_member_is_listed_with_its_answer(browser, make, meeting, chair):
-    for name, presence in (("Alge", Presence.COMING), ("Bris", None)):
-        member = make.voting_member()
-        member.display_name = name
-        if presence:
-            make.MemberAttendance(meeting=meeting, organisation=member, presence=presence)
-    browser.sign_in(chair)
-    page = browser.get("governance.meeting_attendance", id=meeting.id)
-    rows = {row.get_text(": ") for row in page.select(".rows li")}
-    assert rows == {"Alge: Is coming", "Bris: No answer yet"}
-    page = browser.get("governance.meeting_attendance", id=meeting.id, q="Storm")
-    assert "No member has this name." in page.text
-
-
 def change_the_statutes(make, session, meeting, member):
     """Ask for all votes, count them by tier, and let a member have left before the meeting."""
     meeting.body.quorum_percent = 100

@@ -6,7 +6,7 @@ from sqlalchemy import select, update
 from portal.governance import letters
 from portal.governance.meetings.jobs import update_assembly_calls, write_to_members
 from portal.governance.meetings.service import assembly_calls
-from portal.models import Affiliation, BodyKind, BodySeat, PersonState, SeatRole
+from portal.models import Affiliation, BodyKind, BodySeat, PersonState, Presence, SeatRole
 from portal.platform import jobs
 from tests.factories.base import days
 from tests.feature.governance.meetings.test_convocation import facts
@@ -169,3 +169,15 @@ def test_who_left_while_blocked_loses_the_entry_afterwards(browser, session, mee
     work()
     called.state = PersonState.ACTIVE
     assert ["METHOD:CANCEL" in letter.calendar for letter in work()] == [True]
+
+
+def test_before_the_meeting_each_member_is_listed_with_its_answer(browser, make, meeting):
+    coming, silent = make.voting_member(), make.voting_member()
+    coming.display_name, silent.display_name = "Alge", "Bris"
+    make.MemberAttendance(meeting=meeting, organisation=coming, presence=Presence.COMING)
+    browser.sign_in(make.BodySeat(body=meeting.body, role=SeatRole.CHAIR).person)
+    page = browser.get("governance.meeting_attendance", id=meeting.id)
+    rows = {row.get_text(": ") for row in page.select(".rows li")}
+    assert rows == {"Alge: Is coming", "Bris: No answer yet"}
+    page = browser.get("governance.meeting_attendance", id=meeting.id, q="Storm")
+    assert "No member has this name." in page.text
