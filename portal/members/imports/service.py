@@ -47,7 +47,6 @@ from portal.platform import audit, jobs, mail
 from portal.platform.approvals import still_counts
 from portal.platform.audit import AuditContext
 from portal.platform.auth.who import actor_of
-from portal.platform.cluster import today
 from portal.platform.database import transaction
 from portal.platform.spreadsheets import MOST_COLUMNS, Rows, Table
 from portal.platform.staff import people_who_work_on
@@ -227,7 +226,7 @@ def store_verdicts(
         tallies = Counter(plan.verdict.value for plan in plans if plan.verdict)
         tallies["marked"] = sum(1 for plan in plans if plan.verdict and mark_of(plan.values))
         tallies["silent"] = silent
-        tallies["unrepresented"] = count_unrepresented(plans, now=now)
+        tallies["unrepresented"] = count_unrepresented(plans)
         row.tallies = dict(+tallies)
         row.defaults = row.defaults | {"unconfirmed": unconfirmed_names(plans)}
         row.kinds = sorted({plan.begins for plan in plans if plan.begins and plan.steps})
@@ -242,11 +241,14 @@ def unconfirmed_names(plans: Sequence[RowPlan]) -> list[str]:
     return sorted(each.unconfirmed_name for each in companies if each.unconfirmed_name)
 
 
-def count_unrepresented(plans: Sequence[RowPlan], *, now: datetime) -> int:
+def count_unrepresented(plans: Sequence[RowPlan]) -> int:
     """Count the members of a list for whom nobody could act once it is written."""
-    companies = {plan.company for plan in plans if plan.company and not plan.findings}
-    day = today(now=now)
-    return sum(1 for each in companies if each.has_nobody(day))
+    companies = {
+        plan.company
+        for plan in plans
+        if plan.company and not plan.findings and plan.company.has_nobody(plan.records.today)
+    }
+    return len(companies)
 
 
 def confirm_import(row: MemberImport, version: int | None, *, actor: Actor, now: datetime) -> bool:
