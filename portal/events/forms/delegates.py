@@ -10,6 +10,7 @@ from wtforms import (
     BooleanField,
     Field,
     HiddenField,
+    RadioField,
     SelectField,
     SelectMultipleField,
     SubmitField,
@@ -186,7 +187,7 @@ class ChangeTicketForm(Form):
     """Which other ticket somebody would rather have."""
 
     seen = HiddenField()
-    ticket_id = SelectField(
+    ticket_id = RadioField(
         _("New ticket"),
         description=_("You keep your place until the other one is yours."),
         validators=[DataRequired(_("Choose a ticket."))],
@@ -210,7 +211,10 @@ class ChangeTicketForm(Form):
             event, id, now = delegate.event, delegate.organisation_id, request_time()
             for ticket in withheld_tickets(event, others, id, now=now):
                 del others[ticket]
-        form.ticket_id.choices = ticket_choices(others, every=every)
+        offered = [each for each in ticket_choices(others, every=every) if each.value]
+        form.ticket_id.choices = offered
+        if len(offered) == 1 and not form.is_submitted():
+            form.ticket_id.data = offered[0].value
         form.prices.tickets = tuple(others)
         if not any(ticket.price_ore for ticket in others):
             del form.purchase_reference

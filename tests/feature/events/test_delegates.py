@@ -410,7 +410,8 @@ def test_a_ticket_for_members_is_not_offered_to_others_instead(
     other = make.ticket(ticket.event)
     browser.sign_in(boss, now=NOW)
     page = browser.get("events.change_ticket", id=place.id)
-    assert [each["value"] for each in page.select("#ticket_id option")] == [str(other.id)]
+    (only,) = page.select("[name=ticket_id]")
+    assert (only["value"], only.has_attr("checked")) == (str(other.id), True)
 
 
 def test_what_is_wrong_with_a_chosen_substitute_is_said_at_the_choice(
