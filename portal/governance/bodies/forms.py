@@ -60,7 +60,12 @@ MARKS = _("Lines and lists stay as you paste them. **Bold** and [links](https://
 class BodyForm(Form):
     """What a body is for, who reads of it, and who comes to sit in it."""
 
-    kind = SelectField(_("Kind"), choices=choices(BodyKind), coerce=WordField(BodyKind))
+    kind = SelectField(
+        _("Kind"),
+        choices=choices(BodyKind),
+        coerce=WordField(BodyKind),
+        default=BodyKind.WORKING_GROUP,
+    )
     name_en = TrimmedField(
         _("Name in English"),
         validators=[OneLanguage(_("Write a name, in English or in Norwegian.")), LINE],

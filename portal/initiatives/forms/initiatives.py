@@ -90,7 +90,7 @@ class PartnerForm(BlankForm):
                       " appears on the page as you write it."),
     )  # fmt: skip
     role = SelectField(_("What is its role?"), coerce=WordField(PartnerRole),
-                       choices=choices(PartnerRole))  # fmt: skip
+                       choices=choices(PartnerRole), default=PartnerRole.CONSORTIUM)  # fmt: skip
 
 
 class ContractForm(BlankForm):

@@ -74,6 +74,12 @@ def test_a_draft_begun_by_mistake_is_thrown_away_with_all_that_it_has(browser, m
     assert "Throw the draft away" not in page.text
 
 
+def test_a_partner_is_an_owner_only_by_choice(browser, session, lead):
+    browser.sign_in(lead.person)
+    browser.fill("initiatives.add_partner", {"name": "Lysverk"}, slug=lead.initiative.slug)
+    assert session.scalars(select(InitiativePartner.role)).all() == ["consortium"]
+
+
 def test_a_partner_is_one_of_ours_or_another_by_its_name(browser, make, session, lead):
     ours = make.Organisation(display_name="Nordlys")
     browser.sign_in(lead.person)

@@ -40,6 +40,11 @@ def test_who_chairs_is_no_mere_stand_in(office, make, role):
     assert "a seat of their own" in page.select_one("#deputy_of_id-error").text
 
 
+def test_a_body_is_a_board_only_by_choice(office, session):
+    office.fill("governance.make_body", {"name_en": "Captions"})
+    assert session.scalars(select(Body.kind)).all() == [BodyKind.WORKING_GROUP]
+
+
 def test_a_group_to_join_is_one_that_members_find(office):
     hidden = {"kind": "working_group", "name_en": "Captions", "audience": "body", "joining": "open"}
     page = office.fill("governance.make_body", hidden, expect=422)
