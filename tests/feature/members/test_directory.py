@@ -40,6 +40,13 @@ def test_the_list_goes_on_by_key_at_the_same_cost(browser, make_listed):
     assert page.select("a[rel=prev]")
 
 
+@pytest.mark.parametrize("endpoint", ["members.directory", "site.home"])
+def test_members_are_not_asked_to_become_members(browser, make, make_listed, endpoint):
+    for company, is_asked in ((make_listed(), False), (make.Organisation(), True)):
+        browser.sign_in(make.Affiliation(organisation=company).person)
+        assert ("Become a member" in browser.get(endpoint).main.text) is is_asked
+
+
 def test_public_pages_touch_no_session(browser, make_listed):
     organisation = make_listed()
     for endpoint, values in (
