@@ -29,7 +29,7 @@ from portal.web.forms.form import BlankForm, EditedVersion, Form, SeenFingerprin
 from portal.web.forms.words import WordField, choices
 
 SINCE = N_("Since %(day)s.")
-LAST_TIME = N_("%(value)s on %(day)s.")
+LAST_TIME = N_("Last time: %(value)s on %(day)s.")
 REPORTED_ELSEWHERE = N_("%(value)s on %(day)s, told in “%(cohort)s”.")
 FROM_REGISTER = N_("The register says %(value)s (%(register)s).")
 MEANT = N_(
