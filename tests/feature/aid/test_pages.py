@@ -169,7 +169,7 @@ def test_a_company_declares_what_others_gave_it(browser, session, make, company,
     assert declared.cents == 8_695_66
     room = browser.get("aid.account", slug="fjordlyd").select_one("aside").text
     assert "EUR 291,304.34 can be given today" in room.replace("\u00a0", " ")
-    assert "This sum goes up on" in room
+    assert "more can be given than today" in room
     assert "Write to us" in browser.get("aid.account", slug="fjordlyd").select_one("main").text
     browser.language = "nb"
     assert "11,5000 kr, som oppgitt" in browser.get("aid.account", slug="fjordlyd").text
