@@ -32,6 +32,7 @@ from portal.events.forms.fields import (
     PricesShown,
     colleague_choices,
     email_field,
+    offer_tickets,
     ticket_choices,
 )
 from portal.events.forms.registrations import count_letters, name_aided
@@ -211,10 +212,7 @@ class ChangeTicketForm(Form):
             event, id, now = delegate.event, delegate.organisation_id, request_time()
             for ticket in withheld_tickets(event, others, id, now=now):
                 del others[ticket]
-        offered = [each for each in ticket_choices(others, every=every) if each.value]
-        form.ticket_id.choices = offered
-        if len(offered) == 1 and not form.is_submitted():
-            form.ticket_id.data = offered[0].value
+        offer_tickets(form.ticket_id, ticket_choices(others, every=every))
         form.prices.tickets = tuple(others)
         if not any(ticket.price_ore for ticket in others):
             del form.purchase_reference

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from flask_babel import lazy_gettext as _
-from wtforms import EmailField, HiddenField
+from wtforms import EmailField, HiddenField, RadioField
 from wtforms.fields import SelectChoice
 
 from portal.core.addresses import email_address
@@ -92,3 +92,10 @@ def ticket_choices(
             )
             choices.append(SelectChoice(str(ticket.id), " · ".join(parts)))
     return choices if len(choices) == 1 else [SelectChoice("", _("Choose a ticket")), *choices]
+
+
+def offer_tickets(field: RadioField, choices: Sequence[SelectChoice]) -> None:
+    """Offer tickets as radio buttons, which a phone shows whole; a single one is chosen."""
+    field.choices = [each for each in choices if each.value]
+    if len(field.choices) == 1 and field.raw_data is None:
+        field.data = field.choices[0].value

@@ -4,12 +4,12 @@ from typing import Self
 
 from flask import request
 from flask_babel import lazy_gettext as _
-from wtforms import SelectField
+from wtforms import RadioField
 from wtforms.validators import DataRequired
 
 from portal.core.errors import TooOften
 from portal.core.networks import network_of
-from portal.events.forms.fields import LINE, email_field, ticket_choices
+from portal.events.forms.fields import LINE, email_field, offer_tickets, ticket_choices
 from portal.events.queries.tickets import free_tickets
 from portal.events.service.registrations import Attendee
 from portal.models import Event
@@ -33,7 +33,7 @@ class GuestForm(Form):
         DataRequired(_("Write your e-mail address.")),
         description=_("We send you a link there. With it you confirm that you come."),
     )
-    ticket_id = SelectField(_("Ticket"), validators=[DataRequired(_("Choose a ticket."))])
+    ticket_id = RadioField(_("Ticket"), validators=[DataRequired(_("Choose a ticket."))])
     #: Whether another letter may go to this address now. If not, those of before work still.
     may_write = True
 
@@ -42,7 +42,7 @@ class GuestForm(Form):
         """Offer the tickets that cost nothing."""
         event: Event = subjects[0]
         form = cls()
-        form.ticket_id.choices = ticket_choices(free_tickets(event), every=False)
+        offer_tickets(form.ticket_id, ticket_choices(free_tickets(event), every=False))
         return form
 
     def read(self) -> None:

@@ -12,7 +12,7 @@ from uuid import UUID
 
 from flask import request
 from flask_babel import gettext, lazy_gettext as _
-from wtforms import BooleanField, Field, HiddenField, SelectField
+from wtforms import BooleanField, Field, HiddenField, RadioField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, Length, Optional, Regexp
 
@@ -29,6 +29,7 @@ from portal.events.forms.fields import (
     PricesShown,
     colleague_choices,
     email_field,
+    offer_tickets,
     ticket_choices,
 )
 from portal.events.queries import registrations as queries
@@ -374,7 +375,11 @@ class OneselfForm(RegisterForm):
     @classmethod
     def row_fields(cls, *, people: bool) -> dict[str, Field]:
         """Ask for the ticket."""
-        return {"ticket_id": SelectField(_("Ticket"))}
+        return {"ticket_id": RadioField(_("Ticket"), [Optional()])}
+
+    def offer(self, people: Sequence[Colleague], tickets: list[SelectChoice]) -> None:
+        """Offer these tickets."""
+        offer_tickets(self.field(0, "ticket_id"), tickets)
 
     def read(self) -> None:
         """Refuse the rows of a former representative, who would be registered in their place."""

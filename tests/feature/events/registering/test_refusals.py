@@ -83,7 +83,23 @@ def test_a_guest_sees_the_ticket_that_took_the_place_of_the_only_one(browser, ma
     make.ticket(ticket.event, name_en="Standing room")
     page = send(422)
     assert "Choose from what is offered now." in error_at(page, "ticket_id")
-    assert "Standing room" in page.select_one("select#ticket_id").text
+    (only,) = page.select("[name=ticket_id]")
+    assert "Standing room" in only.parent.text
+    assert not only.has_attr("checked")
+
+
+@pytest.mark.usefixtures("for_all")
+@pytest.mark.parametrize(
+    ("form", "typed", "field"),
+    [("events.register_guest", ANNA, "ticket_id"), ("events.register", {}, "people-0-ticket_id")],
+)
+def test_one_person_has_to_choose_among_several_tickets(browser, make, ticket, form, typed, field):
+    make.ticket(ticket.event, name_en="Standing room")
+    if not typed:
+        browser.sign_in(make.Person(), now=NOW)
+    page = keep_open(browser, form, typed, slug="ibc")(422)
+    assert error_at(page, field).count("Choose a ticket.") == 1
+    assert [each["type"] for each in page.select(f"[name={field}]")] == ["radio", "radio"]
 
 
 @pytest.mark.usefixtures("for_all")
