@@ -45,6 +45,7 @@ class Variant:
 
 DESK = Variant(language="en", width=1280, theme="light")
 PHONE = Variant(language="nb", width=320, theme="dark")
+COLUMNS_FROM = 896  # pixels; 56rem in the style sheet
 
 #: The pages that axe has checked in each variant; it checks each of them once.
 CHECKED_PAGES: defaultdict[Variant, set[str]] = defaultdict(set)
@@ -109,19 +110,20 @@ class Visitor:
         if self.script and outline not in CHECKED_PAGES[self.variant]:  # axe itself needs script
             CHECKED_PAGES[self.variant].add(outline)
             self.save_screenshot()
-            self.check_phone_width()
+            self.check_narrower_widths()
             faults = find_violations(self.page, self.variant.theme)
             assert faults == [], f"{self.page.url}: {faults}"
         assert self.problems == [], self.problems
 
-    def check_phone_width(self) -> None:
-        """Fail if a page opened at desktop width overflows on a phone."""
+    def check_narrower_widths(self) -> None:
+        """Fail if a page overflows on a phone, or in the narrowest window that has columns."""
         usual = self.page.viewport_size
-        if usual["width"] > PHONE.width:
-            self.page.set_viewport_size({"width": PHONE.width, "height": usual["height"]})
-            width, _outline = self.page.evaluate(OUTLINE)
-            assert width <= PHONE.width, f"{self.page.url} is {width} px wide on a phone"
-            self.page.set_viewport_size(usual)
+        for narrower in (PHONE.width, COLUMNS_FROM):
+            if narrower < usual["width"]:
+                self.page.set_viewport_size({"width": narrower, "height": usual["height"]})
+                width, _outline = self.page.evaluate(OUTLINE)
+                assert width <= narrower, f"{self.page.url} is {width} px wide at {narrower} px"
+        self.page.set_viewport_size(usual)
 
     def save_screenshot(self) -> None:
         """Save a screenshot if JOURNEY_PICTURES names a folder."""
