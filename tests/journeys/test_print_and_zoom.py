@@ -5,7 +5,7 @@ from sqlalchemy import select
 
 from portal.core.wording import Sentence
 from portal.models import ApplicationState, Cluster
-from portal.platform import mail
+from portal.platform import mail, paging
 
 EMAIL = "frode@sval.example"
 FURNITURE = "header .menu, footer form, footer a, main .buttons, .skip"
@@ -75,6 +75,28 @@ def test_what_was_sent_is_printed_with_its_tables_and_nothing_to_press(
     assert table.locator("th").first.is_visible()
     assert table.locator("tr").nth(1).bounding_box()["height"] < 50
     visitor.save_screenshot()
+
+
+def test_a_list_on_paper_is_a_table_and_says_what_it_leaves_out(
+    db_session, make, credentials, visitor
+):
+    make.staff("membership", email=EMAIL, **credentials)
+    for number in range(paging.SIZE + 1):
+        make.Organisation(display_name=f"Sval {number:02}")
+    db_session.commit()
+    visitor.sign_in(EMAIL)
+    visitor.go("/admin/organisations?begins=Sval")
+    part = visitor.page.get_by_text(visitor.t("This is only a part of the list."))
+    assert not part.is_visible()
+    visitor.page.emulate_media(media="print")
+    visitor.page.set_viewport_size({"width": 718, "height": 1000})
+    visitor.check_page()
+    assert part.is_visible()
+    assert visitor.page.locator(".filters input[value=Sval]").is_visible()
+    assert visitor.page.locator("tbody tr").first.bounding_box()["height"] < 60
+    visitor.go("/admin/organisations?begins=Sval+07")
+    visitor.sees("Sval 07")
+    assert not part.count()
 
 
 def test_a_story_on_paper_is_its_text_alone(make, db_session, visitor):
