@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from portal.models import BodyKind
 from tests.factories import days
 from tests.support.browser import data_to_submit
 
@@ -61,6 +62,21 @@ def test_only_yourself_stays_in_the_past(browser, make):
     browser.sign_in(make.colleague(make.Organisation()))
     own = link(browser.get("events.registrations", past=1), "Only yourself")
     assert browser.open("GET", own).h1.text == "Your past registrations"
+
+
+@pytest.mark.parametrize(("chosen", "size"), [({}, 50), ({"past": 1}, 25)])
+def test_the_people_of_the_assembly_go_on(browser, make, chosen, size):
+    assembly = make.Body(kind=BodyKind.ASSEMBLY)
+    for number in range(size + 1):
+        make.voting_member()
+        make.BodySeat(body=assembly, ends_at=days(-1 - number))
+    browser.sign_in(make.staff("administrator"))
+    address = browser.address("governance.people_of_body", slug=assembly.slug)
+    first = browser.get("governance.people_of_body", slug=assembly.slug, **chosen)
+    second = browser.open("GET", address + link(first, "Next page"))
+    assert (second.h1.text, len(second.select(".rows > li"))) == (first.h1.text, 1)
+    back = browser.open("GET", address + link(second, "Previous page"))
+    assert texts(back, ".rows strong") == texts(first, ".rows strong")
 
 
 def test_the_history_of_a_vote_goes_on(browser, make):
