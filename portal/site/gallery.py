@@ -125,7 +125,7 @@ def samples() -> dict[str, object]:
         "entries": timeline(now=now),
         "steps_shown": STEPS,
         "months": MONTHS,
-        "page": {"previous_url": "#", "next_url": "#", "total_text": _("61 in all")},
+        "page": PageOfRows([], next="on", previous="back"),
         "today": date(2026, 12, 2),
     }
 

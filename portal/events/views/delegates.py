@@ -319,28 +319,12 @@ def delegates(event: Event) -> ResponseReturnValue:
         by_hand=rules.offers_by_hand(event, now=now),
         chosen=filters,
         page=page,
-        ends=list_footer(event, filters, page, total=queries.count_delegates(query)),
+        total=queries.count_delegates(query),
+        most_counted=queries.MOST_COUNTED,
         numbers=tickets.quota_numbers(event.id),
         ticket_names={ticket.id: localized_text(ticket, "name") for ticket in event.tickets},
         states=list(DelegateState),
     )
-
-
-def list_footer(
-    event: Event, filters: DelegateFilter, page: PageOfRows, *, total: int
-) -> dict[str, object]:
-    """Return what stands below the list: how many there are, and the pages before and after."""
-
-    def to(mark: str | None) -> str | None:
-        args: dict[str, Any] = {**filters.to_address(), "mark": mark}
-        return url_for(".delegates", slug=event.slug, **args) if mark else None
-
-    numbers = {"shown": len(page.rows), "total": min(total, queries.MOST_COUNTED)}
-    if total > queries.MOST_COUNTED:
-        text = _("%(shown)s of more than %(total)s shown", **numbers)
-    else:
-        text = _("%(shown)s of %(total)s shown", **numbers)
-    return {"previous_url": to(page.previous), "next_url": to(page.next), "total_text": text}
 
 
 @bp.get("/<slug>/delegates/<any(csv, xlsx):kind>")

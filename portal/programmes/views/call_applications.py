@@ -10,7 +10,6 @@ from flask_babel import gettext as _
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.models import Application, ApplicationState, Call, DecisionState, Question, ResultRow
-from portal.platform.paging import PageOfRows
 from portal.programmes import policy
 from portal.programmes.queries import (
     call_applications as queries,
@@ -50,7 +49,8 @@ def call_applications(call: Call) -> ResponseReturnValue:
         is_past_deadline=over,
         chosen=filters,
         page=page,
-        pager_context=pager_context(call, filters, page, total=queries.count_rows(passing)),
+        total=queries.count_rows(passing),
+        most_counted=queries.COUNTED,
         states=list(ApplicationState),
         received=intake.count_received(call, actor=actor) if over else 0,
         approved=pending.get(DecisionState.APPROVED, 0),
@@ -101,19 +101,3 @@ def rows_of_file(
     actor, base = current_actor(), str(current_app.config["BASE_URL"])
     criteria, ticks = call_queries.criteria(call), queries.checks_of(call, actor=actor)
     return table_of(rows, questions, (criteria, ticks), base=base)
-
-
-def pager_context(
-    call: Call, filters: ApplicationFilter, page: PageOfRows, *, total: int
-) -> dict[str, object]:
-    """Return what stands below the list: how many there are, and the pages before and after."""
-
-    def to(mark: str | None) -> str | None:
-        args: dict[str, Any] = {**filters.to_address(), "mark": mark}
-        return url_for(".call_applications", id=call.id, **args) if mark else None
-
-    some = {"shown": len(page.rows), "total": total}
-    text = _("%(shown)s of %(total)s shown", **some)
-    if total > queries.COUNTED:
-        text = _("%(shown)s of more than %(total)s shown", **some | {"total": queries.COUNTED})
-    return {"previous_url": to(page.previous), "next_url": to(page.next), "total_text": text}

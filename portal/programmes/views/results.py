@@ -1,6 +1,6 @@
 """The ranking of a stage, and the effect of a cut."""
 
-from flask import render_template, request, url_for
+from flask import render_template, request
 from flask.typing import ResponseReturnValue
 
 from portal.models import CallStage
@@ -28,7 +28,6 @@ def stage(stage: CallStage) -> ResponseReturnValue:
         counts=queries.counts(stage, actor=actor),
         selection=selection,
         page=page,
-        pager_context=pager_context(stage, page, selection=selection, places=places),
         typed=typed,
         is_wrong=bool(typed.strip()) and places is None,
         places=places,
@@ -53,18 +52,3 @@ def read_choice(text: str, cut: CutResult | None) -> str:
     if text == "tied" and cut and cut.tied:
         return text
     return text if text == "unscored" else ""
-
-
-def pager_context(
-    stage: CallStage, page: PageOfRows, *, selection: str, places: int | None
-) -> dict[str, object]:
-    """Return the pages before and after, of the same list."""
-
-    def to(mark: str | None) -> str | None:
-        return (
-            url_for(".stage", id=stage.id, show=selection or None, places=places, mark=mark)
-            if mark
-            else None
-        )
-
-    return {"previous_url": to(page.previous), "next_url": to(page.next), "total_text": ""}
