@@ -39,6 +39,18 @@ def test_sorting_delegates_keeps_the_filter(browser, make):
     assert texts(browser.open("GET", link(page, "Name")), "tbody a") == ["Bo", "Anne"]
 
 
+def test_filtering_delegates_keeps_the_order(browser, make):
+    event = make.Event()
+    ticket = make.ticket(event, 5)
+    for name in ("Anne", "Bo"):
+        make.delegate(ticket, name=name)
+    browser.sign_in(make.staff("events"))
+    form = browser.get("events.delegates", slug=event.slug, sort="-name").select_one(".filters")
+    asked = data_to_submit(form) | {"ticket": ticket.id}
+    page = browser.get("events.delegates", slug=event.slug, **asked)
+    assert texts(page, "tbody a") == ["Bo", "Anne"]
+
+
 def test_approving_delegates_keeps_the_filter(browser, make):
     event = make.Event()
     anne = make.delegate(make.ticket(event, 5), "requested")
@@ -71,11 +83,10 @@ def test_the_people_of_the_assembly_go_on(browser, make, chosen, size):
         make.voting_member()
         make.BodySeat(body=assembly, ends_at=days(-1 - number))
     browser.sign_in(make.staff("administrator"))
-    address = browser.address("governance.people_of_body", slug=assembly.slug)
     first = browser.get("governance.people_of_body", slug=assembly.slug, **chosen)
-    second = browser.open("GET", address + link(first, "Next page"))
+    second = browser.open("GET", link(first, "Next page"))
     assert (second.h1.text, len(second.select(".rows > li"))) == (first.h1.text, 1)
-    back = browser.open("GET", address + link(second, "Previous page"))
+    back = browser.open("GET", link(second, "Previous page"))
     assert texts(back, ".rows strong") == texts(first, ".rows strong")
 
 

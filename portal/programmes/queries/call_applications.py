@@ -80,6 +80,10 @@ class ApplicationFilter:
             return replace(self, sort="name")
         return self
 
+    def can_sort_by(self, sort: str) -> bool:
+        """Tell whether the list would take this order, as it is filtered."""
+        return replace(self, sort=sort).with_indexed_sort().sort == sort
+
     @property
     def order(self) -> Order:
         """The order as lists need it."""

@@ -9,6 +9,7 @@ from sqlalchemy import select
 
 from portal.core import clock
 from portal.models import ApplicationState, DecisionState, FormVersion, Outcome
+from tests.support.browser import data_to_submit
 from tests.support.lists import check_three_pages
 from tests.support.statements import recorded_statements
 
@@ -104,6 +105,26 @@ def test_a_filter_that_fits_nothing_says_so(browser, make, call, team):
     assert "No application was sent." in page.text
     page = browser.get("programmes.call_applications", id=call.id, q="zzz")
     assert "No application fits." in page.text
+
+
+def test_filtering_keeps_the_order_that_was_chosen(browser, make, call, team):
+    sent(make, call, "Aurora", days=2)
+    sent(make, call, "Bris", days=1)
+    browser.sign_in(team)
+    page = browser.get("programmes.call_applications", id=call.id, sort="sent")
+    asked = data_to_submit(page.select_one(".filters")) | {"state": "submitted"}
+    page = browser.get("programmes.call_applications", id=call.id, **asked)
+    assert names(page) == ["Aurora", "Bris"]
+
+
+def test_only_columns_that_can_sort_the_filtered_list_offer_it(browser, make, call, team):
+    application = sent(make, call, "Aurora")
+    browser.sign_in(team)
+    searches = {"": ["Company", "Sent"], "aur": ["Company"], application.reference: []}
+    for search, offered in searches.items():
+        page = browser.get("programmes.call_applications", id=call.id, q=search)
+        assert names(page) == ["Aurora"]
+        assert [link.text.strip() for link in page.select("thead a")] == offered
 
 
 @pytest.mark.both_databases
