@@ -143,6 +143,20 @@ def declaration() -> BooleanField:
     return BooleanField(ALL_LISTED, validators=[InputRequired(LIST_FIRST)])
 
 
+class DeclarationForm(Form):
+    """A company's word that the list which it read has all aid from others."""
+
+    declares = declaration()
+    seen = SeenFingerprint()
+
+    @classmethod
+    def about(cls, organisation: Organisation) -> Self:
+        """Remember which list is on the screen."""
+        form = cls()
+        form.seen.current = accounts.fingerprint(organisation)
+        return form
+
+
 class AidForm(Form):
     """What was given: on which legal basis, how much, and what for."""
 

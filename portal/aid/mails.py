@@ -6,7 +6,7 @@ from datetime import date
 from portal.aid.queries.ledger import organisation_of
 from portal.aid.wording import stored_text
 from portal.core.wording import N_, Bilingual, Money, Sentence
-from portal.models import AidEntry, Person
+from portal.models import AidEntry, Organisation, Person
 from portal.platform import mail
 from portal.platform.mail import Letter
 
@@ -27,6 +27,13 @@ SHRUNK = N_(
     "Grants that stand there already, and of which less is left now: %(corrections)s. Correct the"
     " sum there."
 )
+PLEASE_DECLARE = (
+    N_("Before we can give %(company)s more aid, we have to know what small aid it had from"
+       " others."),
+    N_("Check the list, add what is missing, and declare that it is complete. Do so also if you"
+       " had none."),
+)  # fmt: skip
+IN_THE_TEAM = Sentence(N_("You get this because you work on programmes."))
 
 
 def grant_letters(entry: AidEntry, people: Iterable[Person]) -> Sequence[Letter]:
@@ -74,6 +81,38 @@ def to_company(
     ]
 
 
+def asked_to_declare(organisation: Organisation, people: Iterable[Person]) -> Sequence[Letter]:
+    """Ask a company to declare what aid it had from others."""
+    values = {"company": organisation.display_name}
+    page = mail.link(f"/aid/organisations/{organisation.slug}/declaration")
+    return [
+        Letter(
+            **mail.to(person),
+            subject=Sentence(N_("Please declare aid to %(company)s from others"), values),
+            paragraphs=tuple(Sentence(text, values) for text in PLEASE_DECLARE),
+            button=(Sentence(N_("Declare aid from others")), page),
+            why=Sentence(WHY, values),
+        )
+        for person in people
+    ]
+
+
+def has_declared(organisation: Organisation, people: Iterable[Person]) -> Sequence[Letter]:
+    """Tell staff that a company made the declaration that it was asked for."""
+    values = {"company": organisation.display_name}
+    page = mail.link(f"/aid/organisations/{organisation.slug}")
+    return [
+        Letter(
+            **mail.to(person),
+            subject=Sentence(N_("%(company)s has declared its aid from others"), values),
+            paragraphs=(Sentence(N_("Its account shows how much more it may get.")),),
+            button=(Sentence(N_("Open the account")), page),
+            why=IN_THE_TEAM,
+        )
+        for person in people
+    ]
+
+
 def to_register(
     people: Iterable[Person], number: int, due_on: date, *, corrections: int
 ) -> Sequence[Letter]:
@@ -88,7 +127,7 @@ def to_register(
             ),
             paragraphs=tuple(Sentence(text, values) for text in texts),
             button=(Sentence(N_("See them")), mail.link("/aid/")),
-            why=Sentence(N_("You get this because you work on programmes.")),
+            why=IN_THE_TEAM,
         )
         for person in people
     ]

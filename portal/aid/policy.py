@@ -31,6 +31,11 @@ def declares_aid(actor: Actor, organisation: Organisation) -> bool:
     return actor.represents(organisation.id) or enters_aid(actor, organisation)
 
 
+def signs_declaration(actor: Actor, organisation: Organisation) -> bool:
+    """Those who bind the organisation."""
+    return actor.represents(organisation.id)
+
+
 def reverses_aid(actor: Actor, entry: AidEntry) -> bool:
     """The programme team, except from an organisation of their own."""
     return enters_aid(actor, entry.organisation)

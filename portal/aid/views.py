@@ -1,6 +1,6 @@
 """Pages of aid: the account of an organisation, and what staff do with the ledger."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import date
 from decimal import Decimal
 
@@ -10,6 +10,7 @@ from flask_babel import gettext as _, ngettext
 
 from portal.aid import policy
 from portal.aid.forms import (
+    DeclarationForm,
     DeclaredAidForm,
     EarlierAidForm,
     EditSchemeForm,
@@ -27,7 +28,7 @@ from portal.aid.notices import write_notice, write_rate_of
 from portal.aid.pasted_lines import LONGEST_TEXT, SHORTENED
 from portal.aid.queries import accounts, doubles, ledger as queries, rates, waiting
 from portal.aid.rate_fields import RateForm
-from portal.aid.service import ledger, schemes, undertakings
+from portal.aid.service import declarations, ledger, schemes, undertakings
 from portal.aid.service.ledger import AidWords
 from portal.aid.service.valuation import AidValue
 from portal.aid.wording import translated_text
@@ -89,24 +90,21 @@ def account(organisation: Organisation) -> ResponseReturnValue:
     """Show what an organisation was given, and how much more it may get."""
     rooms = accounts.scheme_rooms(organisation, today=today(now=request_time()))
     actor, together = current_actor(), accounts.undertaking(organisation, rooms)
-    ids = [each.id for each, _is_confirmed in together]
+    ids, is_known = [each.id for each, _is_confirmed in together], (organisation, True) in together
     signs, enters = actor.represents(organisation.id), policy.enters_aid(actor, organisation)
     return render_template(
-        "aid/account.html",
-        organisation=organisation,
-        rooms=rooms,
+        "aid/account.html", organisation=organisation, rooms=rooms,
+        rate_of=write_rate_of, translated_text=translated_text, enters=enters, signs=signs,
         together=[each for each, _is_confirmed in together if each != organisation],
-        seen=enters and (organisation, False) in together and accounts.fingerprint(organisation),
+        seen=enters and not is_known and accounts.fingerprint(organisation),
         page=accounts.entries(organisation, request.args.get("mark"), actor=actor),
-        rate_of=write_rate_of,
-        translated_text=translated_text,
         links=accounts.links(organisation),
         unknown=[each for each, is_confirmed in together if not is_confirmed],
-        granted_on_history=enters and queries.granted_on_history(organisation.id, ids),
+        granted_on_history=enters and is_known and queries.granted_on_history(organisation.id, ids),
         to_sign=accounts.places_to_sign(organisation, rooms) if signs else (),
-        enters=enters,
         declares=policy.declares_aid(actor, organisation),
-    )
+        declaration=accounts.declaration_of(organisation),
+    )  # fmt: skip
 
 
 @bp.route("/organisations/<slug>/grant", methods=["GET", "POST"])
@@ -114,7 +112,8 @@ def account(organisation: Organisation) -> ResponseReturnValue:
 def grant(organisation: Organisation, form: GrantForm) -> ResponseReturnValue:
     """Grant aid for something that has no page of its own."""
     if not form.accepted:
-        return form.page("aid/grant.html", organisation=organisation)
+        latest = accounts.declaration_of(organisation)
+        return form.page("aid/grant.html", organisation=organisation, declaration=latest)
     actor, now = current_actor(), request_time()
     value = AidValue.of(form.amount.data, KRONER, on=today(now=now))
     basis = queries.scheme(form.scheme.data)
@@ -166,18 +165,50 @@ def warn_if_settled(place: Participation | None) -> None:
 def declare(organisation: Organisation, form: DeclaredAidForm) -> ResponseReturnValue:
     """Declare what an organisation was given by others."""
     if not form.accepted:
-        day = today(now=request_time())
+        since, linked = what_to_list(organisation)
         return form.page(
-            "aid/declare.html",
-            organisation=organisation,
-            counts_from=queries.first_day_counted(queries.all_schemes(), on=day),
-            linked=queries.names_beside(
-                organisation, queries.counted_with(organisation.id, on=day)
-            ),
+            "aid/declare.html", organisation=organisation, counts_from=since, linked=linked
         )
     enter_from_form(organisation, form, declared=True)
     flash(_("Thank you. It counts from now on."))
+    if request.args.get("then") == "declaration":
+        return redirect(url_for(".declaration", slug=organisation.slug))
     return back_to(organisation)
+
+
+@bp.route("/organisations/<slug>/declaration", methods=["GET", "POST"])
+@allows(policy.signs_declaration, on=accounts.account, form=DeclarationForm)
+def declaration(organisation: Organisation, form: DeclarationForm) -> ResponseReturnValue:
+    """Declare that all aid from others is listed."""
+    actor, mark = current_actor(), request.args.get("mark")
+    if not form.accepted:
+        since, linked = what_to_list(organisation)
+        page = accounts.entries_from_others(organisation, mark, since=since, actor=actor)
+        return form.page(
+            "aid/declaration.html", organisation=organisation, counts_from=since, linked=linked,
+            page=page, translated_text=translated_text,
+        )  # fmt: skip
+    seen = form.seen.data or ""
+    declarations.declare_all_listed(organisation, seen=seen, actor=actor, now=request_time())
+    flash(_("Thank you. We have your declaration."))
+    return back_to(organisation)
+
+
+@bp.post("/organisations/<slug>/declaration/ask")
+@allows(policy.enters_aid, on=accounts.account, form=Form)
+def ask_to_declare(organisation: Organisation, form: Form) -> ResponseReturnValue:
+    """Ask a company to declare that all aid from others is listed."""
+    declarations.ask_for_declaration(organisation, actor=current_actor(), now=request_time())
+    text = _("The company is asked. You get a letter when it has declared.")
+    flash_written_to(organisation.id, text)
+    return back_to(organisation)
+
+
+def what_to_list(organisation: Organisation) -> tuple[date, Sequence[str]]:
+    """Return from which day a company lists aid from others, and whose aid counts already."""
+    day = today(now=request_time())
+    linked = queries.names_beside(organisation, queries.counted_with(organisation.id, on=day))
+    return queries.first_day_counted(queries.all_schemes(), on=day), linked
 
 
 def enter_from_form(

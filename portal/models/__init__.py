@@ -13,6 +13,7 @@ from portal.models.base import (
     Row as Row,
 )
 from portal.models.aid import (
+    AidDeclaration as AidDeclaration,
     AidEntry as AidEntry,
     AidHistory as AidHistory,
     AidHold as AidHold,

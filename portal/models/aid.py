@@ -169,6 +169,24 @@ class AidHistory(Row):
     note: Mapped[str] = mapped_column(default="")
 
 
+class AidDeclaration(Row):
+    """A company's latest word that all aid from others is listed; earlier ones are in the audit.
+
+    `asked_at` is set while staff wait for one. The fingerprint is of the account as it was read.
+    """
+
+    __tablename__ = "aid_declaration"
+
+    organisation_id: Mapped[UUID] = mapped_column(ForeignKey("organisation.id"), unique=True)
+    asked_at: Mapped[datetime | None]
+    asked_by_id: Mapped[UUID | None] = mapped_column(ForeignKey("person.id"))
+    declared_at: Mapped[datetime | None]
+    declared_by_id: Mapped[UUID | None] = mapped_column(ForeignKey("person.id"))
+    entries_fingerprint: Mapped[str] = mapped_column(default="")
+
+    declared_by: Mapped[Person | None] = relationship(foreign_keys=declared_by_id)
+
+
 class ControlLink(Row):
     """That one company controls another, from a day and perhaps to one (exclusive).
 

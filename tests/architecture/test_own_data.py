@@ -39,6 +39,8 @@ DEED = "that they did it is in their copy as a line of what they did in the port
 CONTACT = "whom a page names to be asked; the page is public, and the deed is in the audit"
 KEY = "a key beside another row of theirs, which is in their copy"
 NOT_IN_A_COPY = {
+    "aid_declaration.asked_by_id": DEED,
+    "aid_declaration.declared_by_id": DEED,
     "aid_entry.entered_by_id": DEED,
     "aid_history.confirmed_by_id": DEED,
     "agenda_item.proposed_by_id": DEED,

@@ -4,7 +4,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.aid.service import ledger
-from portal.models import AidEntry, CohortState
+from portal.models import AidEntry, CohortState, OutgoingMail
 from tests.factories.base import days
 from tests.support.overlaps import meanwhile
 
@@ -83,3 +83,18 @@ def test_reopening_a_cohort_and_an_entry_do_not_wait_for_each_other(
     with meanwhile(app, enter, after=(ledger, "lock_scheme")):
         reopen()
     assert euros(session) == [-2000, 700, 2000, 5000]
+
+
+def test_two_who_ask_for_a_declaration_at_once_send_one_letter(
+    session, make, pending, at_once, place
+):
+    make.colleague(place.organisation, "administrator")
+    requests = [pending("aid.ask_to_declare", slug=place.organisation.slug) for _one in range(2)]
+    assert at_once(*requests).status_code == 302
+    assert len(session.scalars(select(OutgoingMail)).all()) == 1
+
+
+def test_a_declaration_does_not_cover_a_line_that_is_being_entered(make, pending, at_once, place):
+    founder = make.colleague(place.organisation, "administrator")
+    word = pending("aid.declaration", {"declares": "y"}, by=founder, slug=place.organisation.slug)
+    assert at_once(pasted(pending, 700), word).status_code == 422

@@ -29,6 +29,7 @@ from portal.extensions import db
 from portal.models import (
     Actor,
     Agreement,
+    AidDeclaration,
     AidEntry,
     AidHistory,
     AidHold,
@@ -154,7 +155,23 @@ def fingerprint(organisation: Organisation) -> str:
     return short_hash(*sorted(db.session.scalars(ids)))
 
 
-def entries(organisation: Organisation, mark: str | None, *, actor: Actor) -> PageOfRows:
+def declaration_of(organisation: Organisation) -> AidDeclaration | None:
+    """Return what an organisation last declared on its account, or was asked to."""
+    query = select(AidDeclaration).where(AidDeclaration.organisation_id == organisation.id)
+    return db.session.scalar(query.options(joinedload(AidDeclaration.declared_by)))
+
+
+def entries_from_others(
+    organisation: Organisation, mark: str | None, *, since: date, actor: Actor
+) -> PageOfRows:
+    """Return what others gave an organisation since a day, but for what is taken back in full."""
+    stands = (AidEntry.kind == AidKind.DECLARED) & (ledger.left_of(AidEntry.cents) > 0)
+    return entries(organisation, mark, stands, AidEntry.granted_on >= since, actor=actor)
+
+
+def entries(
+    organisation: Organisation, mark: str | None, *which: ColumnElement[bool], actor: Actor
+) -> PageOfRows:
     """Return lines of an organisation, also of what became a part of it, the newest first."""
     query = (
         AidEntry.visible_to(actor)
@@ -169,7 +186,7 @@ def entries(organisation: Organisation, mark: str | None, *, actor: Actor) -> Pa
         )
         .join(AidEntry.scheme)
         .outerjoin(AidNotice, AidNotice.entry_id == AidEntry.id)
-        .where(AidEntry.organisation_id.in_(select_with_parts(organisation)))
+        .where(AidEntry.organisation_id.in_(select_with_parts(organisation)), *which)
     )  # fmt: skip
     return page(query, Order(AidEntry.granted_on, AidEntry.id, descending=True), mark, size=LINES)
 

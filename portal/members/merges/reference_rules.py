@@ -110,6 +110,7 @@ RULES: Mapping[str, ReferenceRule] = {
     "written_procedure.owner_id": MOVES,
     # Keys to organisations. Who belongs to it keeps what they are in the other, or asks to join it.
     "affiliation.organisation_id": MOVES,
+    "aid_declaration.organisation_id": REMOVED,
     "aid_entry.organisation_id": STAYS,  # what was given to either counts for the one that is left
     "aid_history.organisation_id": REMOVED,
     "aid_hold.organisation_id": MOVES,

@@ -7,6 +7,7 @@ from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
+from portal.aid.queries.accounts import declaration_of
 from portal.aid.queries.ledger import entries_about
 from portal.core.errors import require_found
 from portal.models import Actor, Cohort, Organisation, Participation, ParticipationState
@@ -315,7 +316,10 @@ def readmit(participation: Participation, form: ReadmitForm) -> ResponseReturnVa
     if not form.accepted:
         page, has_aid = "programmes/cohorts/readmit.html", bool(entries_about(participation))
         closed = returns.why_not_readmitted(participation) or returns.why_no_place(participation)
-        return form.page(page, participation=participation, closed=closed, has_aid=has_aid)
+        return form.page(
+            page, participation=participation, closed=closed, has_aid=has_aid,
+            declaration=declaration_of(participation.organisation),
+        )  # fmt: skip
     comes_back = "declared" in form
     returns.readmit_company(
         participation,

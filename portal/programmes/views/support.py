@@ -5,6 +5,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.aid.queries import ledger as aid_queries
+from portal.aid.queries.accounts import declaration_of
 from portal.models import Cohort, Participation
 from portal.programmes import policy
 from portal.programmes.forms.support import (
@@ -112,7 +113,10 @@ def grant_more(use: PlaceUse, form: MoreHoursForm) -> ResponseReturnValue:
     if not form.accepted:
         unsigned = without_signature(use.participation, now=request_time())
         scheme = aid_queries.scheme(use.lines[0].scheme) if use.lines else None
-        return form.page("programmes/support/more.html", use=use, unsigned=unsigned, scheme=scheme)
+        return form.page(
+            "programmes/support/more.html", use=use, unsigned=unsigned, scheme=scheme,
+            declaration=declaration_of(use.participation.organisation),
+        )  # fmt: skip
     actor, now = current_actor(), request_time()
     service.grant_more(use, form.number.data, key=form.key.data, actor=actor, now=now)
     flash_written_to(use.participation.organisation_id, _("Granted, and the company is told."))

@@ -22,6 +22,9 @@ GET  aid.account                      - oo ... o .ooo. .
 GET  aid.notice                       - oo ... o .ooo. .
 GET  aid.declare                      - oo x.. o .ooo. .
 POST aid.declare                      - oo x>> o >ooo> >
+GET  aid.declaration                  - oo x.. o xooox .
+POST aid.declaration                  - oo x?? o xooox ?
+POST aid.ask_to_declare               - oo xxx o >ooo> x
 GET  aid.enter_earlier                - oo xxx o .ooo. x
 POST aid.enter_earlier                - oo xxx o >ooo> x
 GET  aid.grant                        - oo xxx o .ooo. x
@@ -62,6 +65,8 @@ WAYS = {
     "aid.account": To(values=OWN),
     "aid.notice": To(values=ENTRY),
     "aid.declare": To(values=OWN, body=EARLIER),
+    "aid.declaration": To(values=OWN, body={"declares": "y"}),
+    "aid.ask_to_declare": To(values=OWN),
     "aid.enter_earlier": To(values=OWN, body=EARLIER),
     "aid.grant": To(values=OWN, body=WORDS | {"declared": "y"}),
     "aid.confirm_history": To(values=OWN),

@@ -1,0 +1,63 @@
+"""A company declares that all aid from others is listed, by itself or because staff ask it to."""
+
+from datetime import datetime
+
+from portal.aid import mails as letters
+from portal.aid.audit_actions import AidAction
+from portal.aid.queries import accounts, ledger as queries
+from portal.aid.service.ledger import EARLIER_AID
+from portal.aid.service.undertakings import CHANGED
+from portal.core.errors import Mistake
+from portal.extensions import db
+from portal.models import Actor, AidDeclaration, Organisation
+from portal.platform import audit, mail
+from portal.platform.cluster import today
+from portal.platform.database import lock_by_name
+from portal.platform.organisations import people_who_bind
+
+
+def ask_for_declaration(organisation: Organisation, *, actor: Actor, now: datetime) -> None:
+    """Write to those who bind a company, at most once a day while it has not answered."""
+    declaration = lock_declaration(organisation, now=now)
+    if declaration.asked_at and today(now=declaration.asked_at) == today(now=now):
+        return
+    declaration.asked_at, declaration.asked_by_id = now, actor.id
+    audit.record(AidAction.DECLARATION_ASKED, organisation, actor=actor, now=now)
+    mail.queue(*letters.asked_to_declare(organisation, people_who_bind(organisation.id, now=now)))
+
+
+def declare_all_listed(
+    organisation: Organisation, *, seen: str, actor: Actor, now: datetime
+) -> None:
+    """Keep a company's word about the list that it has `seen`, and tell who asked for it."""
+    declaration = lock_declaration(organisation, now=now)
+    if seen != accounts.fingerprint(organisation):
+        raise Mistake("seen", CHANGED)
+    if is_repeated(declaration, seen=seen, actor=actor, now=now):
+        return
+    if declaration.asked_at:
+        team = queries.programme_team(outside=organisation.id, now=now)
+        readers = [person for person in team if person.id == declaration.asked_by_id] or team
+        mail.queue(*letters.has_declared(organisation, readers))
+    declaration.asked_at = declaration.asked_by_id = None
+    declaration.declared_at, declaration.declared_by_id = now, actor.id
+    declaration.entries_fingerprint = seen
+    audit.record(AidAction.ALL_DECLARED, organisation, actor=actor, now=now)
+
+
+def is_repeated(declaration: AidDeclaration, *, seen: str, actor: Actor, now: datetime) -> bool:
+    """Tell whether the same person said so of the same list today, and nobody has asked since."""
+    if declaration.asked_at or not declaration.declared_at:
+        return False
+    is_same = declaration.declared_by_id == actor.id and declaration.entries_fingerprint == seen
+    return is_same and today(now=declaration.declared_at) == today(now=now)
+
+
+def lock_declaration(organisation: Organisation, *, now: datetime) -> AidDeclaration:
+    """Return a company's declaration, or a blank one; no earlier aid is entered meanwhile."""
+    lock_by_name(EARLIER_AID)
+    declaration = accounts.declaration_of(organisation)
+    if declaration is None:
+        declaration = AidDeclaration(organisation_id=organisation.id, created_at=now)
+        db.session.add(declaration)
+    return declaration

@@ -1,0 +1,162 @@
+"""A company declares on its account that all aid from others is listed."""
+
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import select
+
+from portal.core import clock
+from portal.models import AidDeclaration, AidKind, AuditEvent, OutgoingMail
+from tests.factories import days
+from tests.support.browser import data_to_submit
+
+HERE = {"slug": "fjordlyd"}
+YES = {"declares": "y"}
+NONE = "No declaration of aid from others is made"
+
+
+@pytest.fixture
+def scheme(make):
+    return make.AidScheme(key="small")
+
+
+@pytest.fixture
+def company(make, scheme):
+    company = make.Organisation(display_name="Fjordlyd", slug="fjordlyd")
+    make.AidHistory(organisation_id=company.id)
+    return company
+
+
+@pytest.fixture
+def founder(make, company):
+    return make.colleague(company, "administrator")
+
+
+@pytest.fixture
+def staff(make):
+    return make.staff("programmes")
+
+
+@pytest.fixture
+def had(make, company, scheme):
+    def enter(purpose, ago=100, kind=AidKind.DECLARED, **more):
+        return make.AidEntry(
+            organisation=company, scheme=scheme, kind=kind, purpose=purpose,
+            granted_on=days(-ago).date(), **more,
+        )  # fmt: skip
+
+    return enter
+
+
+def readers(session, subject):
+    letters = select(OutgoingMail).where(OutgoingMail.subject.contains(subject))
+    return [letter.person_id for letter in session.scalars(letters)]
+
+
+def declared_by(session):
+    lines = select(AuditEvent.actor_id).where(AuditEvent.action == "aid.all_declared")
+    return session.scalars(lines).all()
+
+
+def test_staff_ask_the_company_answers_and_the_grant_says_who(
+    browser, session, make, founder, staff
+):
+    make.staff("programmes")
+    browser.sign_in(staff)
+    assert NONE in browser.get("aid.grant", **HERE).text
+    browser.press("aid.account", "Ask the company to declare", **HERE)
+    assert readers(session, "Please declare") == [founder.id]
+    assert "account. We asked for one on" in browser.get("aid.grant", **HERE).text
+
+    browser.sign_in(founder)
+    assert "We have asked you to declare" in browser.get("aid.account", **HERE).text
+    assert "No aid from others is listed" in browser.get("aid.declaration", **HERE).text
+    browser.fill("aid.declaration", YES, **HERE)
+    assert "We have asked you to declare" not in browser.get("aid.account", **HERE).text
+    assert readers(session, "has declared") == [staff.id]
+
+    browser.sign_in(staff)
+    page = browser.get("aid.grant", **HERE).text
+    assert f"{founder.name} declared on" in page
+    assert "We asked for one" not in page
+
+
+def test_the_list_has_what_others_gave_and_still_counts(browser, founder, had):
+    had("A study")
+    had("Long ago", ago=1200)
+    had("Our own", kind=AidKind.EARLIER)
+    slip, cut = had("A slip", cents=500_00), had("A pilot", cents=900_00)
+    had("A slip", kind=AidKind.REVERSED, cents=-500_00, reverses_id=slip.id)
+    had("A pilot", kind=AidKind.REVERSED, cents=-200_00, reverses_id=cut.id)
+    browser.sign_in(founder)
+    pilot, study = (row.text for row in browser.get("aid.declaration", **HERE).select(".rows li"))
+    assert "A study" in study
+    assert "A pilot" in pilot
+    assert "700" in pilot
+
+
+def test_what_is_added_on_the_way_leads_back_to_the_declaration(browser, founder):
+    browser.sign_in(founder)
+    link = browser.get("aid.declaration", **HERE).find("a", string="Add aid from others")
+    form = browser.open("GET", link["href"]).select_one("main form")
+    aid = {"grantor": "The county", "purpose": "A study", "amount": "900", "currency": "EUR"}
+    data = data_to_submit(form) | aid | {"granted_on": days(-9).date()}
+    answer = browser.client.post(link["href"], data=data)
+    assert answer.location == browser.address("aid.declaration", **HERE)
+
+
+def test_nothing_is_declared_without_the_tick_or_of_a_list_that_changed(
+    browser, session, founder, had
+):
+    browser.sign_in(founder)
+    assert "List it first" in browser.fill("aid.declaration", expect=422, **HERE).text
+    sent = data_to_submit(browser.get("aid.declaration", **HERE).select_one("main form")) | YES
+    had("Entered by a colleague")
+    page = browser.send("aid.declaration", sent, expect=422, **HERE)
+    assert "has changed since you opened this page" in page.text
+    assert "Entered by a colleague" in page.text
+    assert not session.scalar(select(AidDeclaration))
+
+    browser.send("aid.declaration", data_to_submit(page.select_one("main form")), **HERE)
+    assert declared_by(session) == [founder.id]
+
+
+def test_a_second_click_declares_nothing_but_a_longer_list_does(browser, session, founder, had):
+    browser.sign_in(founder)
+    for _click in range(2):
+        browser.fill("aid.declaration", YES, **HERE)
+    assert declared_by(session) == [founder.id]
+    had("Forgotten")
+    browser.fill("aid.declaration", YES, **HERE)
+    assert declared_by(session) == [founder.id] * 2
+    assert not readers(session, "has declared")
+
+
+def test_a_company_is_reminded_once_a_day(browser, session, founder, staff):
+    browser.sign_in(staff)
+    browser.press("aid.account", "Ask the company to declare", **HERE)
+    browser.press("aid.account", "Remind the company", **HERE)
+    assert readers(session, "Please declare") == [founder.id]
+    session.scalars(select(AidDeclaration)).one().asked_at = clock.now() - timedelta(days=2)
+    browser.press("aid.account", "Remind the company", **HERE)
+    assert readers(session, "Please declare") == [founder.id] * 2
+
+
+def test_a_company_that_declared_today_can_answer_a_new_request(browser, session, founder, staff):
+    browser.sign_in(founder)
+    browser.fill("aid.declaration", YES, **HERE)
+    browser.sign_in(staff)
+    browser.press("aid.account", "Ask the company to declare", **HERE)
+    browser.sign_in(founder)
+    browser.fill("aid.declaration", YES, **HERE)
+    assert readers(session, "has declared") == [staff.id]
+
+
+def test_the_team_is_told_where_the_one_who_asked_is_not_in_it(
+    browser, session, make, company, founder, staff
+):
+    gone = make.Person()
+    session.add(AidDeclaration(organisation_id=company.id, asked_at=days(-3), asked_by_id=gone.id))
+    browser.sign_in(founder)
+    browser.fill("aid.declaration", YES, **HERE)
+    assert readers(session, "has declared") == [staff.id]
