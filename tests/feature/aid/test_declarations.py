@@ -66,7 +66,7 @@ def test_staff_ask_the_company_answers_and_the_grant_says_who(
     assert NONE in browser.get("aid.grant", **HERE).text
     browser.press("aid.account", "Ask the company to declare", **HERE)
     assert readers(session, "Please declare") == [founder.id]
-    assert "account. We asked for one on" in browser.get("aid.grant", **HERE).text
+    assert "account. We asked for a declaration on" in browser.get("aid.grant", **HERE).text
 
     browser.sign_in(founder)
     assert "We have asked you to declare" in browser.get("aid.account", **HERE).text
@@ -78,7 +78,7 @@ def test_staff_ask_the_company_answers_and_the_grant_says_who(
     browser.sign_in(staff)
     page = browser.get("aid.grant", **HERE).text
     assert f"{founder.name} declared on" in page
-    assert "We asked for one" not in page
+    assert "We asked for a" not in page
 
 
 def test_the_list_has_what_others_gave_and_still_counts(browser, founder, had):

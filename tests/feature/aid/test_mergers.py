@@ -5,7 +5,7 @@ from sqlalchemy import select
 
 from portal.aid import jobs
 from portal.members.merges.preview import sentences
-from portal.models import AidHistory, CompanyGroupLink, MergeRecord
+from portal.models import AidDeclaration, AidHistory, CompanyGroupLink, MergeRecord
 from tests.factories.base import days
 from tests.feature.governance.merges import merge_organisations
 
@@ -51,3 +51,11 @@ def test_staff_are_asked_whether_a_buyer_counts_together_with_the_seller(
         jobs.propose_links()
     browser.sign_in(make.staff("programmes"))
     assert "does not tell of it any more" in browser.get("aid.index").text
+
+
+def test_the_declaration_of_the_kept_company_stays(app, session, make):
+    kept, lost = make.Organisation(), make.Organisation()
+    for company in kept, lost:
+        session.add(AidDeclaration(organisation_id=company.id, asked_at=days(-1)))
+    merge_organisations(app, session, make, kept, lost)
+    assert session.scalars(select(AidDeclaration.organisation_id)).all() == [kept.id]

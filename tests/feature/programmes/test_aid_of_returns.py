@@ -341,3 +341,9 @@ def test_aid_that_is_taken_back_at_that_moment_is_not_granted_again_undeclared(
     settling = OpenForm(another_browser, "programmes.settle_aid", used, id=left.id)
     form = OpenForm(browser, "programmes.readmit", WHY, id=left.id)
     assert form.refusal(meanwhile=settling.send).startswith("Somebody has just taken back aid")
+
+
+def test_who_takes_a_company_back_reads_that_it_was_asked_to_declare(browser, left):
+    browser.fill("programmes.settle_aid", WHY | {"amount": "2000"}, id=left.id)
+    browser.press("aid.account", "Ask the company to declare", slug=left.organisation.slug)
+    assert "We asked for a declaration" in browser.get("programmes.readmit", id=left.id).main.text

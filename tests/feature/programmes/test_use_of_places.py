@@ -438,3 +438,11 @@ def test_a_place_brings_what_its_company_accepted(browser, make, company, team):
     place = make.Participation(cohort=cohort, organisation=company, application=application)
     browser.sign_in(team)
     assert browser.get("programmes.participation", id=place.id).select("main a[href$='/desk']")
+
+
+def test_who_grants_more_reads_what_the_company_declared(browser, make, company, place):
+    head = make.colleague(company, "administrator")
+    browser.sign_in(head)
+    browser.fill("aid.declaration", {"declares": "y"}, slug="fjordlyd")
+    browser.sign_in(make.staff("programmes"))
+    assert f"{head.name} declared on" in browser.get("programmes.grant_hours", id=place.id).text
