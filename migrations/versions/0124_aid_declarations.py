@@ -8,7 +8,6 @@ down_revision = "0123"
 branch_labels = None
 depends_on = None
 
-BY_LETTER = sa.String().with_variant(sa.String(collation="C"), "postgresql")
 KEYS = {"organisation_id": "organisation", "asked_by_id": "person", "declared_by_id": "person"}
 
 
@@ -23,7 +22,7 @@ def upgrade() -> None:
         sa.Column("asked_by_id", sa.Uuid(), nullable=True),
         sa.Column("declared_at", sa.DateTime(timezone=True), nullable=True),
         sa.Column("declared_by_id", sa.Uuid(), nullable=True),
-        sa.Column("entries_fingerprint", BY_LETTER, nullable=False),
+        sa.Column("entries_fingerprint", sa.String(), nullable=False),
         *(
             sa.ForeignKeyConstraint(
                 [column], [f"{table}.id"], name=op.f(f"fk_aid_declaration_{column}_{table}")
