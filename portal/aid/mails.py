@@ -28,12 +28,11 @@ SHRUNK = N_(
     " sum there."
 )
 PLEASE_DECLARE = (
-    N_("Before we can give %(company)s more aid, we have to know what small aid it had from"
-       " others."),
+    N_("Before we can give %(company)s aid, we have to know what small aid it had from others."),
     N_("Check the list, add what is missing, and declare that it is complete. Do so also if you"
        " had none."),
 )  # fmt: skip
-IN_THE_TEAM = Sentence(N_("You get this because you work on programmes."))
+IN_THE_TEAM = N_("You get this because you work on programmes.")
 
 
 def grant_letters(entry: AidEntry, people: Iterable[Person]) -> Sequence[Letter]:
@@ -65,52 +64,25 @@ def to_company(
         "purpose": stored_text(entry, "purpose"),
         **more,
     }
-    paragraphs = tuple(Sentence(text, values) for text in texts)
-    return [
-        Letter(
-            **mail.to(person),
-            subject=Sentence(SUBJECT, values),
-            paragraphs=paragraphs,
-            button=(
-                Sentence(N_("Read the notice")),
-                mail.link(f"/aid/organisations/{organisation.slug}"),
-            ),
-            why=Sentence(WHY, values),
-        )
-        for person in people
-    ]
+    button = N_("Read the notice"), f"/aid/organisations/{organisation.slug}"
+    return write_letters(people, SUBJECT, texts, values=values, button=button, why=WHY)
 
 
 def asked_to_declare(organisation: Organisation, people: Iterable[Person]) -> Sequence[Letter]:
     """Ask a company to declare what aid it had from others."""
     values = {"company": organisation.display_name}
-    page = mail.link(f"/aid/organisations/{organisation.slug}/declaration")
-    return [
-        Letter(
-            **mail.to(person),
-            subject=Sentence(N_("Please declare aid to %(company)s from others"), values),
-            paragraphs=tuple(Sentence(text, values) for text in PLEASE_DECLARE),
-            button=(Sentence(N_("Declare aid from others")), page),
-            why=Sentence(WHY, values),
-        )
-        for person in people
-    ]
+    subject = N_("Please declare aid to %(company)s from others")
+    button = N_("Declare aid from others"), f"/aid/organisations/{organisation.slug}/declaration"
+    return write_letters(people, subject, PLEASE_DECLARE, values=values, button=button, why=WHY)
 
 
 def has_declared(organisation: Organisation, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell staff that a company made the declaration that it was asked for."""
     values = {"company": organisation.display_name}
-    page = mail.link(f"/aid/organisations/{organisation.slug}")
-    return [
-        Letter(
-            **mail.to(person),
-            subject=Sentence(N_("%(company)s has declared its aid from others"), values),
-            paragraphs=(Sentence(N_("Its account shows how much more it may get.")),),
-            button=(Sentence(N_("Open the account")), page),
-            why=IN_THE_TEAM,
-        )
-        for person in people
-    ]
+    subject = N_("%(company)s has declared its aid from others")
+    texts = [N_("Its account shows how much more it may get.")]
+    button = N_("Open the account"), f"/aid/organisations/{organisation.slug}"
+    return write_letters(people, subject, texts, values=values, button=button, why=IN_THE_TEAM)
 
 
 def to_register(
@@ -118,16 +90,31 @@ def to_register(
 ) -> Sequence[Letter]:
     """Tell the programme team of grants to enter in the public register soon, or to correct."""
     values: dict[str, object] = {"number": number, "day": due_on, "corrections": corrections}
+    subject = N_("Grants to enter or correct in the public register: %(number)s")
     texts = [N_("The first is due on %(day)s."), *([SHRUNK] if corrections else [])]
+    button = N_("See them"), "/aid/"
+    return write_letters(people, subject, texts, values=values, button=button, why=IN_THE_TEAM)
+
+
+def write_letters(
+    people: Iterable[Person],
+    subject: str,
+    texts: Iterable[str],
+    *,
+    values: Mapping[str, object],
+    button: tuple[str, str],
+    why: str,
+) -> Sequence[Letter]:
+    """Write the same letter to each person; `button` is a label and a path."""
+    label, path = button
+    paragraphs = tuple(Sentence(text, values) for text in texts)
     return [
         Letter(
             **mail.to(person),
-            subject=Sentence(
-                N_("Grants to enter or correct in the public register: %(number)s"), values
-            ),
-            paragraphs=tuple(Sentence(text, values) for text in texts),
-            button=(Sentence(N_("See them")), mail.link("/aid/")),
-            why=IN_THE_TEAM,
+            subject=Sentence(subject, values),
+            paragraphs=paragraphs,
+            button=(Sentence(label), mail.link(path)),
+            why=Sentence(why, values),
         )
         for person in people
     ]
