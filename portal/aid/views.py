@@ -33,6 +33,7 @@ from portal.aid.service.ledger import AidWords
 from portal.aid.service.valuation import AidValue
 from portal.aid.wording import translated_text
 from portal.core.errors import Mistake, Refused
+from portal.core.paths import own_path
 from portal.core.wording import N_, Sentence, list_names
 from portal.models import AidEntry, AidNotice, AidScheme, ControlLink, Organisation, Participation
 from portal.platform import audit
@@ -89,17 +90,17 @@ def index() -> ResponseReturnValue:
 def account(organisation: Organisation) -> ResponseReturnValue:
     """Show what an organisation was given, and how much more it may get."""
     rooms = accounts.scheme_rooms(organisation, today=today(now=request_time()))
-    actor, together = current_actor(), accounts.undertaking(organisation, rooms)
-    ids, is_known = [each.id for each, _is_confirmed in together], (organisation, True) in together
+    actor, together = current_actor(), dict(accounts.undertaking(organisation, rooms))
+    ids, is_known = [each.id for each in together], together.get(organisation)
     signs, enters = actor.represents(organisation.id), policy.enters_aid(actor, organisation)
     return render_template(
         "aid/account.html", organisation=organisation, rooms=rooms,
         rate_of=write_rate_of, translated_text=translated_text, enters=enters, signs=signs,
-        together=[each for each, _is_confirmed in together if each != organisation],
+        together=[each for each in together if each != organisation],
         seen=enters and not is_known and accounts.fingerprint(organisation),
         page=accounts.entries(organisation, request.args.get("mark"), actor=actor),
         links=accounts.links(organisation),
-        unknown=[each for each, is_confirmed in together if not is_confirmed],
+        unknown=[each for each, is_confirmed in together.items() if not is_confirmed],
         granted_on_history=enters and is_known and queries.granted_on_history(organisation.id, ids),
         to_sign=accounts.places_to_sign(organisation, rooms) if signs else (),
         declares=policy.declares_aid(actor, organisation),
@@ -164,16 +165,16 @@ def warn_if_settled(place: Participation | None) -> None:
 @allows(policy.declares_aid, on=accounts.account, form=DeclaredAidForm)
 def declare(organisation: Organisation, form: DeclaredAidForm) -> ResponseReturnValue:
     """Declare what an organisation was given by others."""
+    back = own_path(request.args.get("next", ""), url_for(".account", slug=organisation.slug))
     if not form.accepted:
         since, linked = what_to_list(organisation)
         return form.page(
-            "aid/declare.html", organisation=organisation, counts_from=since, linked=linked
-        )
+            "aid/declare.html", organisation=organisation, counts_from=since, linked=linked,
+            back=back,
+        )  # fmt: skip
     enter_from_form(organisation, form, declared=True)
     flash(_("Thank you. It counts from now on."))
-    if request.args.get("then") == "declaration":
-        return redirect(url_for(".declaration", slug=organisation.slug))
-    return back_to(organisation)
+    return redirect(back)
 
 
 @bp.route("/organisations/<slug>/declaration", methods=["GET", "POST"])

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from urllib.parse import urlsplit
 from uuid import UUID
 
+from portal.core import paths
 from portal.core.legible import HIDDEN
 from portal.core.wording import N_, Sentence
 
@@ -34,14 +35,8 @@ def nothing_new(stored: Mapping[str, str], written: Mapping[str, str]) -> Senten
 
 
 def own_path(address: str) -> str:
-    """Return the path of an address in the portal, or the home page for any other.
-
-    Backslashes and control characters are what browsers read as something else than we do.
-    """
-    odd = "\\" in address or any(c <= " " or c == "\x7f" for c in address)
-    if odd or not address.startswith("/") or address.startswith("//"):
-        return "/"
-    parts = urlsplit(address)
+    """Return the path of an address in the portal, or the home page for any other."""
+    parts = urlsplit(paths.own_path(address, "/"))
     if parts.scheme or parts.netloc:
         return "/"
     return f"{parts.path}?{parts.query}" if parts.query else parts.path

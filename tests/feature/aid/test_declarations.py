@@ -66,6 +66,7 @@ def test_staff_ask_the_company_answers_and_the_grant_says_who(
     assert NONE in browser.get("aid.grant", **HERE).text
     browser.press("aid.account", "Ask the company to declare", **HERE)
     assert readers(session, "Please declare") == [founder.id]
+    assert "/aid/organisations/fjordlyd/declaration" in session.scalar(select(OutgoingMail.text))
     assert "account. We asked for a declaration on" in browser.get("aid.grant", **HERE).text
 
     browser.sign_in(founder)
@@ -74,6 +75,7 @@ def test_staff_ask_the_company_answers_and_the_grant_says_who(
     browser.fill("aid.declaration", YES, **HERE)
     assert "We have asked you to declare" not in browser.get("aid.account", **HERE).text
     assert readers(session, "has declared") == [staff.id]
+    assert "Declared that all small aid" in browser.get("members.organisation", **HERE).text
 
     browser.sign_in(staff)
     page = browser.get("aid.grant", **HERE).text
@@ -103,6 +105,12 @@ def test_what_is_added_on_the_way_leads_back_to_the_declaration(browser, founder
     data = data_to_submit(form) | aid | {"granted_on": days(-9).date()}
     answer = browser.client.post(link["href"], data=data)
     assert answer.location == browser.address("aid.declaration", **HERE)
+
+
+def test_adding_aid_leads_to_no_other_site(browser, founder):
+    browser.sign_in(founder)
+    page = browser.get("aid.declare", next="//elsewhere.example", **HERE)
+    assert page.find("a", string="Back")["href"] == browser.address("aid.account", **HERE)
 
 
 def test_nothing_is_declared_without_the_tick_or_of_a_list_that_changed(

@@ -3,17 +3,7 @@
 from datetime import date, timedelta
 from urllib.parse import urlsplit
 
-
-def own_path(address: str, otherwise: str) -> str:
-    """Return an address if it is a local path, else the fallback.
-
-    Backslashes and control characters are refused: browsers read them otherwise than we do.
-    """
-    odd = "\\" in address or any(c <= " " or c == "\x7f" for c in address)
-    if odd or not address.startswith("/") or address.startswith("//"):
-        return otherwise
-    return address
-
+from portal.core.paths import own_path as own_path
 
 #: User-agent tokens, the most specific first: most browsers claim to be several.
 BROWSERS = (("Edg", "Edge"), ("OPR", "Opera"), ("Firefox", "Firefox"), ("Chrome", "Chrome"),
