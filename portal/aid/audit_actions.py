@@ -11,6 +11,7 @@ class AidAction(AuditAction):
     ENTERED = "aid.entered", N_("Earlier aid entered")
     DECLARED = "aid.declared", N_("Aid from others declared")
     DECLARATION_ASKED = "aid.declaration_asked", N_("Asked to declare aid from others")
+    DECLARATION_WAIVED = "aid.declaration_waived", N_("No longer asked to declare aid from others")
     ALL_DECLARED = "aid.all_declared", N_("Declared that all small aid from others is listed")
     TAKEN_BACK = "aid.taken_back", N_("Aid taken back")
     HISTORY_CONFIRMED = "aid.history_confirmed", N_("Earlier aid is known")

@@ -27,6 +27,7 @@ SHRUNK = N_(
     "Grants that stand there already, and of which less is left now: %(corrections)s. Correct the"
     " sum there."
 )
+DECLARE_SUBJECT = N_("Please declare aid to %(company)s from others")
 PLEASE_DECLARE = (
     N_("Before we can give %(company)s aid, we have to know what small aid it had from others."),
     N_("Check the list, add what is missing, and declare that it is complete. Do so also if you"
@@ -71,9 +72,10 @@ def to_company(
 def asked_to_declare(organisation: Organisation, people: Iterable[Person]) -> Sequence[Letter]:
     """Ask a company to declare what aid it had from others."""
     values = {"company": organisation.display_name}
-    subject = N_("Please declare aid to %(company)s from others")
     button = N_("Declare aid from others"), f"/aid/organisations/{organisation.slug}/declaration"
-    return write_letters(people, subject, PLEASE_DECLARE, values=values, button=button, why=WHY)
+    return write_letters(
+        people, DECLARE_SUBJECT, PLEASE_DECLARE, values=values, button=button, why=WHY
+    )
 
 
 def has_declared(organisation: Organisation, people: Iterable[Person]) -> Sequence[Letter]:

@@ -1,10 +1,11 @@
 """What aid says on pages of others: desks, the administration, and that of an organisation."""
 
 from collections.abc import Iterable
-from datetime import datetime, time
+from dataclasses import replace
+from datetime import datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
-from portal.aid import policy
+from portal.aid import mails, policy
 from portal.aid.queries import waiting
 from portal.aid.service.ledger import SOON
 from portal.core.hooks import hook_into
@@ -35,6 +36,14 @@ NO_HISTORY = DeskItem(
     endpoint="aid.index",
     values={"_anchor": "unknown"},
 )
+NO_DECLARATION = DeskItem(
+    title=Sentence(N_("A declaration of aid from others has not come")),
+    why=Sentence(N_("Remind the company, or take back the request.")),
+    endpoint="aid.index",
+    values={"_anchor": "declarations"},
+)
+#: So long a company has to declare before the team's desk tells of it.
+TIME_TO_DECLARE = timedelta(days=7)
 
 
 def of_organisation(
@@ -50,13 +59,15 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterable[DeskItem]:
     """Ask the programme team who controls whom, and for what is due in the public register."""
     if not policy.manages_ledger(actor):
         return
-    links, places, grants, first, lacks_rate, lacks_history = waiting.waiting_for_team(
+    links, places, grants, first, lacks_rate, lacks_history, asked_at = waiting.waiting_for_team(
         until=today(now=now + SOON), actor=actor, now=now
     )
     if lacks_rate:
         yield NO_RATE
     if lacks_history:
         yield NO_HISTORY
+    if asked_at and asked_at <= now - TIME_TO_DECLARE:
+        yield replace(NO_DECLARATION, since=asked_at)
     if first:
         yield DeskItem(
             title=Sentence(N_("Grants to enter or correct in the public register: %(number)s"),
@@ -81,9 +92,21 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterable[DeskItem]:
         )  # fmt: skip
 
 
+def declaration_lines(*, actor: Actor, now: datetime) -> Iterable[DeskItem]:
+    """Ask those who bind a company for the declaration that staff wait for."""
+    for row in waiting.declarations_owed_by(actor):
+        yield DeskItem(
+            title=Sentence(mails.DECLARE_SUBJECT, {"company": row.display_name}),
+            why=Sentence(N_("We need it before we can give you aid, also if you had none.")),
+            endpoint="aid.declaration",
+            values={"slug": row.slug},
+            since=row.asked_at,
+        )
+
+
 def init_app() -> None:
     """Put aid on the pages of others."""
-    hook_into(panels.DESK, task_lines)
+    hook_into(panels.DESK, task_lines, declaration_lines)
     hook_into(panels.ADMINISTRATION, ENTRY)
     hook_into(panels.ORGANISATION, of_organisation)
     hook_into(panels.OWN_ORGANISATION, of_organisation)

@@ -1,4 +1,4 @@
-"""What waits for the programme team before aid can be granted, and after."""
+"""What waits for the programme team or a company before aid can be granted, and after."""
 
 from collections.abc import Sequence
 from datetime import date, datetime
@@ -31,6 +31,7 @@ from portal.models import (
     PENDING_STATES,
     Actor,
     Agreement,
+    AidDeclaration,
     AidHistory,
     AidHold,
     AidNotice,
@@ -59,11 +60,12 @@ UNANSWERED_HELP = (HelpState.ASKED, HelpState.QUESTIONED)
 
 def waiting_for_team(
     *, until: date, actor: Actor, now: datetime
-) -> Row[int, int, int, date | None, bool, bool]:
+) -> Row[int, int, int, date | None, bool, bool, datetime | None]:
     """Count what waits for the programme team: links, places without worth, and grants to register.
 
     With them comes the first day by which a grant has to be registered, unless it is after `until`,
-    whether aid waits for a rate of exchange, and whether it waits for earlier aid to be confirmed.
+    whether aid waits for a rate of exchange, whether it waits for earlier aid to be confirmed, and
+    since when the longest wait for a company's declaration lasts.
     """
     today = cluster.today(now=now)
     wanted = select(AidHold.id), asking_for_help(), tickets_with_aid(now=now)
@@ -86,8 +88,33 @@ def waiting_for_team(
         .scalar_subquery(),
         and_(or_(*(each.exists() for each in wanted)), ~has_rate(EURO, today)),
         waits_for_history(actor=actor, now=now),
+        select(func.min(AidDeclaration.asked_at))
+        .where(actor.is_outside(AidDeclaration.organisation_id))
+        .scalar_subquery(),
     )
     return db.session.execute(query).one()
+
+
+def owed_declarations(whose: ColumnElement[bool]) -> Sequence[Row[str, str, datetime | None]]:
+    """Return the companies that were asked to declare and have not, the longest wait first."""
+    query = (
+        select(Organisation.slug, Organisation.display_name, AidDeclaration.asked_at)
+        .join_from(AidDeclaration, Organisation)
+        .where(AidDeclaration.asked_at.is_not(None), whose)
+        .order_by(AidDeclaration.asked_at, AidDeclaration.id)
+    )
+    return db.session.execute(query.limit(LINES)).all()
+
+
+def declarations_owed_by(actor: Actor) -> Sequence[Row[str, str, datetime | None]]:
+    """Return the declarations that somebody can make for their companies."""
+    ids = actor.represented_ids
+    return owed_declarations(AidDeclaration.organisation_id.in_(ids)) if ids else ()
+
+
+def declarations_owed_to(actor: Actor) -> Sequence[Row[str, str, datetime | None]]:
+    """Return the declarations that one of the programme team can follow up."""
+    return owed_declarations(actor.is_outside(AidDeclaration.organisation_id))
 
 
 def unknown_histories(*, actor: Actor, now: datetime) -> Sequence[Organisation]:

@@ -26,6 +26,15 @@ def ask_for_declaration(organisation: Organisation, *, actor: Actor, now: dateti
     mail.queue(*letters.asked_to_declare(organisation, people_who_bind(organisation.id, now=now)))
 
 
+def take_back_request(organisation: Organisation, *, actor: Actor, now: datetime) -> None:
+    """Stop waiting for a declaration, unless it has come meanwhile. An earlier one stays."""
+    lock_by_name(EARLIER_AID)
+    declaration = accounts.declaration_of(organisation)
+    if declaration and declaration.asked_at:
+        declaration.asked_at = declaration.asked_by_id = None
+        audit.record(AidAction.DECLARATION_WAIVED, organisation, actor=actor, now=now)
+
+
 def declare_all_listed(
     organisation: Organisation, *, seen: str, actor: Actor, now: datetime
 ) -> None:

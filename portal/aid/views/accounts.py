@@ -31,6 +31,7 @@ def index() -> ResponseReturnValue:
         page=accounts.to_register(request.args.get("mark")),
         links=accounts.links_to_judge(),
         unknown=waiting.unknown_histories(actor=current_actor(), now=request_time()),
+        owed=waiting.declarations_owed_to(current_actor()),
         places=accounts.places_to_value(today=on),
         schemes=queries.all_schemes(),
         lacks_rate=accounts.lacks_rate(on),

@@ -66,6 +66,15 @@ def ask_to_declare(organisation: Organisation, form: Form) -> ResponseReturnValu
     return back_to(organisation)
 
 
+@bp.post("/organisations/<slug>/declaration/take-back")
+@allows(policy.enters_aid, on=accounts.account, form=Form)
+def take_back_request(organisation: Organisation, form: Form) -> ResponseReturnValue:
+    """Stop asking a company for a declaration."""
+    declarations.take_back_request(organisation, actor=current_actor(), now=request_time())
+    flash(_("The company is no longer asked to declare."))
+    return back_to(organisation)
+
+
 def what_to_list(organisation: Organisation) -> tuple[date, Sequence[str]]:
     """Return from which day a company lists aid from others, and whose aid counts already."""
     day = today(now=request_time())

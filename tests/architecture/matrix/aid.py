@@ -25,6 +25,7 @@ POST aid.declare                      - oo x>> o >ooo> >
 GET  aid.declaration                  - oo x.. o xooox .
 POST aid.declaration                  - oo x?? o xooox ?
 POST aid.ask_to_declare               - oo xxx o >ooo> x
+POST aid.take_back_request            - oo xxx o >ooo> x
 GET  aid.enter_earlier                - oo xxx o .ooo. x
 POST aid.enter_earlier                - oo xxx o >ooo> x
 GET  aid.grant                        - oo xxx o .ooo. x
@@ -67,6 +68,7 @@ WAYS = {
     "aid.declare": To(values=OWN, body=EARLIER),
     "aid.declaration": To(values=OWN, body={"declares": "y"}),
     "aid.ask_to_declare": To(values=OWN),
+    "aid.take_back_request": To(values=OWN),
     "aid.enter_earlier": To(values=OWN, body=EARLIER),
     "aid.grant": To(values=OWN, body=WORDS | {"declared": "y"}),
     "aid.confirm_history": To(values=OWN),

@@ -13,6 +13,7 @@ from tests.support.browser import data_to_submit
 HERE = {"slug": "fjordlyd"}
 YES = {"declares": "y"}
 NONE = "No declaration of aid from others is made"
+LATE = "A declaration of aid from others has not come"
 
 
 @pytest.fixture
@@ -168,3 +169,59 @@ def test_the_team_is_told_where_the_one_who_asked_is_not_in_it(
     browser.sign_in(founder)
     browser.fill("aid.declaration", YES, **HERE)
     assert readers(session, "has declared") == [staff.id]
+
+
+def desk_link(browser, person, text):
+    browser.sign_in(person)
+    links = browser.get("site.desk").select("main a")
+    return next((link["href"] for link in links if text in link.text), None)
+
+
+def test_a_request_is_on_the_desk_of_who_may_sign_until_it_is_answered(
+    browser, make, company, founder, staff
+):
+    browser.sign_in(staff)
+    browser.press("aid.account", "Ask the company to declare", **HERE)
+    stranger = make.colleague(make.Organisation(), "administrator")
+    for person in (make.colleague(company, "member"), stranger, staff):
+        assert not desk_link(browser, person, "Please declare")
+    link = desk_link(browser, founder, "Please declare aid to Fjordlyd")
+    assert link == browser.address("aid.declaration", **HERE)
+    browser.fill("aid.declaration", YES, **HERE)
+    assert not desk_link(browser, founder, "Please declare")
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(("ago", "is_on_desk"), [(6, False), (7, True)])
+def test_the_team_reads_of_a_week_without_an_answer(
+    browser, session, company, staff, ago, is_on_desk
+):
+    session.add(AidDeclaration(organisation_id=company.id, asked_at=days(-ago)))
+    assert bool(desk_link(browser, staff, LATE)) is is_on_desk
+    listed = browser.get("aid.index").select("[aria-labelledby=declarations] a")
+    assert [link.text for link in listed] == ["Fjordlyd"]
+    browser.press("aid.account", "Remind the company", **HERE)
+    assert not desk_link(browser, staff, LATE)
+
+
+def test_staff_do_not_follow_up_their_own_company(browser, session, make, company, staff):
+    make.Affiliation(person=staff, organisation=company)
+    session.add(AidDeclaration(organisation_id=company.id, asked_at=days(-9)))
+    assert not desk_link(browser, staff, LATE)
+    assert not browser.get("aid.index").find(id="declarations")
+
+
+def test_a_request_that_is_taken_back_leaves_the_desks_and_the_last_declaration(
+    browser, session, company, founder, staff
+):
+    declared = {"declared_at": days(-90), "declared_by_id": founder.id}
+    session.add(AidDeclaration(organisation_id=company.id, asked_at=days(-9), **declared))
+    browser.sign_in(staff)
+    browser.press("aid.account", "Take back the request", **HERE)
+    browser.send("aid.take_back_request", **HERE)
+    page = browser.get("aid.account", **HERE).text
+    assert f"{founder.name} declared on" in page
+    assert "Take back the request" not in page
+    assert browser.get("members.organisation", **HERE).text.count("No longer asked to") == 1
+    assert not desk_link(browser, staff, LATE)
+    assert not desk_link(browser, founder, "Please declare")
