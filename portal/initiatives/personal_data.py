@@ -9,7 +9,7 @@ from portal.platform.personal_data import DataCategory, Erasure, by_person, regi
 
 SUPPORT = N_(
     "A request for help is the organisation’s, and the proof of how support was given. Such proof"
-    " is kept for ten years (Regulation (EU) 2023/2831, article 6)."
+    " is kept at least ten years (Regulation (EU) 2023/2831, article 6)."
 )
 STILL_THEIRS = still_belongs(HelpRequest.asked_by_id, HelpRequest.organisation_id)
 

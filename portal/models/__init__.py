@@ -341,6 +341,7 @@ from portal.models.news.words import (
 )
 from portal.models.platform import (
     FIGURE_YEARS as FIGURE_YEARS,
+    LEDGER_YEARS as LEDGER_YEARS,
     NOTE_YEARS as NOTE_YEARS,
     AuditEvent as AuditEvent,
     Cluster as Cluster,

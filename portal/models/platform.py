@@ -29,14 +29,15 @@ from portal.models.base import Base, Row, append_only, append_only_but_emptied
 from portal.models.members.words import StaffRole
 
 SEQUENCE = BigInteger().with_variant(Integer, "sqlite")
-NOTE_YEARS, FIGURE_YEARS = 5, 10
+NOTE_YEARS, FIGURE_YEARS, LEDGER_YEARS = 5, 10, 10
 
 
 class RetentionPeriods:
-    """For how many years notes about companies, and their figures, are kept."""
+    """For how many years notes about companies, their figures and their aid are kept."""
 
     note_years: Mapped[int] = mapped_column(default=NOTE_YEARS)
     figure_years: Mapped[int] = mapped_column(default=FIGURE_YEARS)
+    ledger_years: Mapped[int] = mapped_column(default=LEDGER_YEARS)
 
 
 class Cluster(RetentionPeriods, Row):

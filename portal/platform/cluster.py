@@ -13,6 +13,7 @@ from portal.extensions import db
 from portal.models import (
     FIGURE_YEARS,
     GRACE,
+    LEDGER_YEARS,
     NOTE_YEARS,
     AidScheme,
     Cluster,
@@ -36,6 +37,7 @@ COLUMNS = (
     select(func.coalesce(func.max(AidScheme.years), 0)).scalar_subquery().label("aid_years"),
     Cluster.note_years,
     Cluster.figure_years,
+    Cluster.ledger_years,
 )
 PROFILE = select(*COLUMNS)  # built once, as every page asks for it
 
@@ -57,6 +59,7 @@ class ClusterProfile(NamedTuple):
     aid_years: int = 0
     note_years: int = NOTE_YEARS
     figure_years: int = FIGURE_YEARS
+    ledger_years: int = LEDGER_YEARS
 
     def factor_by(self, since: datetime | None) -> datetime | None:
         """Return until when somebody has to have a second factor who has a role since then."""
@@ -101,6 +104,12 @@ def figure_years() -> int:
     """Return for how many years the figures of companies are kept, also in reports."""
     cluster = profile()
     return cluster.figure_years if cluster else FIGURE_YEARS
+
+
+def ledger_years() -> int:
+    """Return for how many years a line stays in the ledger of aid."""
+    cluster = profile()
+    return cluster.ledger_years if cluster else LEDGER_YEARS
 
 
 def zone() -> str:

@@ -38,7 +38,7 @@ from portal.platform.personal_data import (
 
 PUBLIC_MONEY = N_(
     "An application, its decision and its agreement are the organisation’s and the proof of how"
-    " public support was given. Such proof is kept for ten years (Regulation (EU) 2023/2831,"
+    " public support was given. Such proof is kept at least ten years (Regulation (EU) 2023/2831,"
     " article 6)."
 )
 

@@ -52,8 +52,8 @@ def test_an_instance_opens_whole(instance):
         assert counted(before.keys()) == before
         assert index.is_missing(), "so that `prepare` makes the index again"
         assert db.session.scalar(select(func.count(Indicator.id))) == 31  # of the label
-        periods = select(Cluster.note_years, Cluster.figure_years)
-        assert db.session.execute(periods).one() == (5, 10)
+        periods = select(Cluster.note_years, Cluster.figure_years, Cluster.ledger_years)
+        assert db.session.execute(periods).one() == (5, 10, 10)
         logo = db.session.scalar(
             select(StoredFile.id).where(StoredFile.owner_type == "organisation")
         )

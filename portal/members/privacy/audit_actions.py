@@ -22,7 +22,7 @@ class PrivacyAction(AuditAction):
     ERASED = "person.erased", N_("Erased the person’s data")
     ANNOUNCED = "material_change.announced", N_("Asked everybody to read a new text")
     ACCEPTED = "person.texts_accepted", N_("Accepted the texts as they stand")
-    PERIODS_CHANGED = "cluster.periods_changed", N_("Changed how long notes and figures are kept")
+    PERIODS_CHANGED = "cluster.periods_changed", N_("Changed how long records are kept")
     COUNTED = "retention_run.counted", N_("Counted what is kept no longer")
     CLEARED = "retention_run.started", N_("Cleared what is kept no longer")
     DORMANT_ASKED = "person.dormant_asked", N_("Was asked whether the account is still needed")

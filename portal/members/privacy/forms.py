@@ -161,7 +161,7 @@ class CountForm(Form):
 
 
 class PeriodsForm(VersionedForm, Form):
-    """For how many years notes and figures are kept."""
+    """For how many years notes, figures and aid are kept."""
 
     note_years = WholeField(
         _("Years to keep notes"),
@@ -184,6 +184,17 @@ class PeriodsForm(VersionedForm, Form):
             "Companies’ figures, and the lists in reports to funders. At least 7, and six more"
             " than your longest programme lasts: the last follow-up is compared with the start."
             " Check what your funders require."
+        ),
+    )
+    ledger_years = WholeField(
+        _("Years to keep aid"),
+        [
+            InputRequired(_("Write a number of years.")),
+            InRange(10, 30),
+        ],
+        description=_(
+            "Grants and their notices, counted from the day they were entered. At least 10. Choose"
+            " more if your legal basis counts its ten years from the last grant of a programme."
         ),
     )
 

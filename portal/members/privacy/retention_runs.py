@@ -42,6 +42,7 @@ def create_run(rules: Sequence[str], *, actor: Actor, now: datetime) -> Retentio
         total=sum(each["due"] for each in tallies.values()),
         note_years=cluster.note_years(),
         figure_years=cluster.figure_years(),
+        ledger_years=cluster.ledger_years(),
         counted_at=now,
         counted_by_id=None if actor is PORTAL else actor.id,
         moved_at=now,

@@ -37,5 +37,5 @@ def cannot_extend(request: PrivacyRequest, *, now: datetime) -> Sentence | None:
 
 def outdated_count(run: RetentionRun, *, now: datetime) -> Sentence | None:
     """Say that a run was counted with other periods: it would clear what nobody agreed to."""
-    current = cluster.note_years(), cluster.figure_years()
-    return COUNT_AGAIN if (run.note_years, run.figure_years) != current else None
+    current = cluster.note_years(), cluster.figure_years(), cluster.ledger_years()
+    return COUNT_AGAIN if (run.note_years, run.figure_years, run.ledger_years) != current else None

@@ -73,7 +73,7 @@ WAYS = {
     "members.erase_person (unsure)": To(values=TO_ERASE),
     "members.erase_person (other)": To(values=OF_MEMBER, body={"sure": "y"}),
     "members.retention_periods": To(
-        body={"note_years": "3", "figure_years": "12", "edited_version": "1"}
+        body={"note_years": "3", "figure_years": "12", "ledger_years": "15", "edited_version": "1"}
     ),
     "members.clearings": To(body={"rules": ["enquiries", "sessions"]}),
     "members.clearings (nothing)": To(),

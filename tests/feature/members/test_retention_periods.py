@@ -1,4 +1,4 @@
-"""The cluster says how long notes and figures are kept; nothing goes that was not counted."""
+"""The cluster says how long notes, figures and aid are kept; nothing goes that was not counted."""
 
 import pytest
 from sqlalchemy import select
@@ -8,6 +8,7 @@ from portal.core import clock
 from portal.members.privacy.retention import batches
 from portal.members.privacy.retention.rules import BY_KEY
 from portal.models import (
+    AidEntry,
     AuditEvent,
     Cluster,
     ContactNote,
@@ -69,6 +70,33 @@ def test_figures_and_lists_stay_for_the_years_that_were_set(app, browser, sessio
 
 
 @pytest.fixture
+def old_aid(make):
+    scheme = make.AidScheme()
+    for days in (4390, 4375):
+        given = {"granted_on": ago(days).date(), "created_at": ago(days)}
+        make.AidEntry(organisation=make.Organisation(), scheme=scheme, **given)
+
+
+def test_aid_stays_for_the_years_that_were_set(app, browser, session, old_aid):
+    browser.fill(PERIODS, {"ledger_years": "12"})
+    assert "12 years after it was entered" in browser.get("members.clearings").text
+    assert clear(app, browser, session, "aid") == {"aid": (1, 1)}
+    assert only(session, AidEntry).granted_on == ago(4375).date()
+
+
+def test_a_longer_period_for_aid_stops_a_clearing_that_runs(app, browser, session, old_aid):
+    browser.send("members.clearings", {"rules": ["aid"]})
+    run = only(session, RetentionRun)
+    browser.send("members.run_clearing", id=run.id)
+    browser.fill(PERIODS, {"ledger_years": "12"})
+    work_off(app)
+    assert how_many(session, AidEntry) == 2
+    page = browser.get("members.clearing", id=run.id).text
+    assert "Count again." in page
+    assert "10 years after it was entered" in page
+
+
+@pytest.fixture
 def counted(browser, session, make):
     for days in (2000, 1500):
         make.ContactNote(held_on=ago(days).date())
@@ -102,16 +130,18 @@ def test_new_periods_stop_a_clearing_that_runs(app, browser, session, counted):
         ({"note_years": "1"}, "Write a number from 2 to 30."),
         ({"figure_years": "6"}, "Write a number from 7 to 30."),
         ({"figure_years": "2036"}, "Write a number from 7 to 30."),
+        ({"ledger_years": "9"}, "Write a number from 10 to 30."),
         ({"note_years": ""}, "Write a number of years."),
     ],
 )
 def test_a_wrong_period_is_refused(browser, cluster, typed, said):
     assert said in browser.fill(PERIODS, typed, expect=422).text
-    assert (cluster.note_years, cluster.figure_years) == (5, 10)
+    assert (cluster.note_years, cluster.figure_years, cluster.ledger_years) == (5, 10, 10)
 
 
 def test_an_old_form_does_not_undo_a_change(browser, cluster, session):
-    form = {"note_years": "5", "figure_years": "10", "edited_version": cluster.version}
+    form = {"note_years": "5", "figure_years": "10", "ledger_years": "10"}
+    form["edited_version"] = cluster.version
     for _click in range(2):
         browser.send(PERIODS, form | {"figure_years": "15"})
     browser.send(PERIODS, form | {"note_years": "3"}, expect=409)
@@ -130,7 +160,7 @@ def test_the_page_of_the_cluster_tells_who_set_which_periods(browser, make):
     browser.sign_in(make.staff("administrator", name="Ingrid Vik", factor_since=clock.now()))
     browser.fill(PERIODS, {"note_years": "3"})
     line = browser.get("site.edit_cluster").select_one("#timeline li").text
-    assert "Notes for 3 years, figures for 10 years." in line
+    assert "Notes for 3 years, figures for 10 years, aid for 10 years." in line
     assert "Ingrid Vik" in line
 
 

@@ -69,7 +69,7 @@ from portal.models import (
     UsedAnswer,
 )
 from portal.platform import mail
-from portal.platform.cluster import figure_years, note_years
+from portal.platform.cluster import figure_years, ledger_years, note_years
 
 
 def empty_applications(keys: Sequence[UUID], *, now: datetime) -> None:
@@ -171,12 +171,14 @@ RULES = (
     RetentionRule(
         key="aid",
         label=N_("Aid that organisations were given"),
-        after=N_("10 years after it was entered"),
-        because=N_("Proof of aid is kept for ten years (Regulation (EU) 2023/2831, article 6)."),
+        after=N_("%(aid)s years after it was entered"),
+        because=N_(
+            "Proof of aid is kept at least ten years (Regulation (EU) 2023/2831, article 6)."
+        ),
         due=due_selector(
             AidEntry.id,
             AidEntry.reverses_id.is_(None),
-            when=older_than(AidEntry.created_at, than=whole_years(10)),
+            when=lambda now: AidEntry.created_at < now - whole_years(ledger_years()),
         ),
         clear=remove_aid,
     ),

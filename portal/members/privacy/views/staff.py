@@ -147,13 +147,14 @@ def clearings(form: CountForm) -> ResponseReturnValue:
 @bp.route("/admin/clearing/periods", methods=["GET", "POST"])
 @allows(policy.sets_periods, on=cluster.cluster, form=PeriodsForm)
 def retention_periods(row: Cluster, form: PeriodsForm) -> ResponseReturnValue:
-    """Say for how many years notes and figures are kept."""
+    """Say for how many years notes, figures and aid are kept."""
     if not form.accepted:
         return form.page("members/privacy/periods.html")
     change_periods(
         row,
         notes=form.note_years.data,
         figures=form.figure_years.data,
+        aid=form.ledger_years.data,
         version=form.edited_version.data,
         actor=current_actor(),
         now=request_time(),
