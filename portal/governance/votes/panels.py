@@ -19,9 +19,8 @@ def of_assembly(body: Body, *, actor: Actor | None, now: datetime) -> Panel | No
     """Show the latest votes on the page of the assembly, to those who may read them."""
     if body.kind is not BodyKind.ASSEMBLY or actor is None:
         return None
-    return list_ballots(
-        "governance/votes/of_assembly.html", queries.latest_ballots(actor=actor), now=now
-    )
+    latest = queries.latest_ballots(actor=actor, now=now)
+    return list_ballots("governance/votes/of_assembly.html", latest, now=now)
 
 
 def of_meeting(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Panel | None:

@@ -45,10 +45,15 @@ def ballots(mark: str | None, *, actor: Actor) -> PageOfRows:
     return page(Ballot.visible_to(actor), NEWEST_FIRST, mark)
 
 
-def latest_ballots(*, actor: Actor) -> Sequence[Ballot]:
-    """Return the votes that opened last, or open next."""
-    rows = Ballot.visible_to(actor).order_by(Ballot.opens_at.desc(), Ballot.id.desc())
-    return db.session.scalars(rows.limit(5)).all()
+def latest_ballots(*, actor: Actor, now: datetime) -> Sequence[Ballot]:
+    """Return the votes that are open, and then those that open last."""
+    is_open = and_(
+        Ballot.state.in_((BallotState.SCHEDULED, BallotState.OPEN)),
+        Ballot.opens_at <= now,
+        Ballot.closes_at > now,
+    )
+    in_order = is_open.desc(), Ballot.opens_at.desc(), Ballot.id.desc()
+    return db.session.scalars(Ballot.visible_to(actor).order_by(*in_order).limit(5)).all()
 
 
 def secret_ballots(meeting: BodyMeeting, *, actor: Actor) -> Sequence[Ballot]:

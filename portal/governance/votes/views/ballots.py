@@ -1,5 +1,7 @@
 """Pages on which a vote is prepared, announced and looked at."""
 
+from dataclasses import replace
+
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -21,7 +23,7 @@ from portal.governance.votes.queries.letters import count_unreached
 from portal.governance.votes.rules import ballots as rules
 from portal.governance.votes.service import ballots as service, candidates as candidates_service
 from portal.governance.votes.workflow import BALLOT
-from portal.models import Ballot, BallotOption
+from portal.models import Ballot, BallotOption, BallotState
 from portal.platform.language import translate_sentence
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.forms.form import Form
@@ -39,9 +41,10 @@ def ballots() -> ResponseReturnValue:
     actor, now = current_actor(), request_time()
     page = queries.ballots(request.args.get("mark"), actor=actor)
     phases = {row.id: rules.phase(row, now=now) for row in page.rows}
+    open_first = sorted(page.rows, key=lambda row: phases[row.id] is not BallotState.OPEN)
     return render_template(
         "governance/votes/index.html",
-        ballots=page,
+        ballots=replace(page, rows=open_first),
         phases=phases,
         office=policy.membership_staff(actor),
     )
