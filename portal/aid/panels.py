@@ -10,7 +10,7 @@ from portal.aid.queries import waiting
 from portal.aid.service.ledger import SOON
 from portal.core.hooks import hook_into
 from portal.core.wording import N_, Sentence
-from portal.models import Actor, Organisation
+from portal.models import Actor, Organisation, ResultRow
 from portal.platform import language
 from portal.platform.cluster import today
 from portal.web import panels
@@ -56,57 +56,57 @@ def of_organisation(
 
 
 def task_lines(*, actor: Actor, now: datetime) -> Iterable[DeskItem]:
+    """Return what waits for the programme team, and for those who bind a company."""
+    for row in waiting.desk_rows(until=today(now=now + SOON), actor=actor, now=now):
+        yield from team_lines(row, now=now) if row.part == "team" else [declaration_line(row)]
+
+
+def team_lines(row: ResultRow, *, now: datetime) -> Iterable[DeskItem]:
     """Ask the programme team who controls whom, and for what is due in the public register."""
-    if not policy.manages_ledger(actor):
-        return
-    links, places, grants, first, lacks_rate, lacks_history, asked_at = waiting.waiting_for_team(
-        until=today(now=now + SOON), actor=actor, now=now
-    )
-    if lacks_rate:
+    if row.lacks_rate:
         yield NO_RATE
-    if lacks_history:
+    if row.lacks_history:
         yield NO_HISTORY
-    if asked_at and asked_at <= now - TIME_TO_DECLARE:
-        yield replace(NO_DECLARATION, since=asked_at)
-    if first:
+    if row.asked_at and row.asked_at <= now - TIME_TO_DECLARE:
+        yield replace(NO_DECLARATION, since=row.asked_at)
+    if row.due_on:
         yield DeskItem(
             title=Sentence(N_("Grants to enter or correct in the public register: %(number)s"),
-                           {"number": grants}),
+                           {"number": row.grants}),
             why=Sentence(N_("Download the lines, enter them there, and note that here.")),
             endpoint="aid.index",
-            due=datetime.combine(first, time(23, 59), ZoneInfo(language.zone())),
+            due=datetime.combine(row.due_on, time(23, 59), ZoneInfo(language.zone())),
         )  # fmt: skip
-    if places:
+    if row.places:
         yield DeskItem(
-            title=Sentence(N_("Enter what places were worth: %(number)s"), {"number": places}),
+            title=Sentence(N_("Enter what places were worth: %(number)s"), {"number": row.places}),
             why=Sentence(N_("Companies got these places, and their aid is not entered.")),
             endpoint="aid.index",
             values={"_anchor": "worth"},
         )  # fmt: skip
-    if links:
+    if row.links:
         yield DeskItem(
             title=Sentence(N_("Under one control? Links to judge: %(number)s"),
-                           {"number": links}),
+                           {"number": row.links}),
             why=Sentence(N_("Companies under one control share their ceilings of aid.")),
             endpoint="aid.index",
         )  # fmt: skip
 
 
-def declaration_lines(*, actor: Actor, now: datetime) -> Iterable[DeskItem]:
-    """Ask those who bind a company for the declaration that staff wait for."""
-    for row in waiting.declarations_owed_by(actor):
-        yield DeskItem(
-            title=Sentence(mails.DECLARE_SUBJECT, {"company": row.display_name}),
-            why=Sentence(N_("We need it before we can give you aid, also if you had none.")),
-            endpoint="aid.declaration",
-            values={"slug": row.slug},
-            since=row.asked_at,
-        )
+def declaration_line(row: ResultRow) -> DeskItem:
+    """Ask somebody who binds a company for the declaration that staff wait for."""
+    return DeskItem(
+        title=Sentence(mails.DECLARE_SUBJECT, {"company": row.display_name}),
+        why=Sentence(N_("We need it before we can give you aid, also if you had none.")),
+        endpoint="aid.declaration",
+        values={"slug": row.slug},
+        since=row.asked_at,
+    )
 
 
 def init_app() -> None:
     """Put aid on the pages of others."""
-    hook_into(panels.DESK, task_lines, declaration_lines)
+    hook_into(panels.DESK, task_lines)
     hook_into(panels.ADMINISTRATION, ENTRY)
     hook_into(panels.ORGANISATION, of_organisation)
     hook_into(panels.OWN_ORGANISATION, of_organisation)

@@ -6,7 +6,6 @@ from uuid import UUID
 
 from sqlalchemy import (
     ColumnElement,
-    Row,
     Select,
     String,
     and_,
@@ -17,6 +16,7 @@ from sqlalchemy import (
     select,
 )  # fmt: skip
 
+from portal.aid import policy
 from portal.aid.queries import ledger
 from portal.aid.queries.accounts import (
     LINES,
@@ -35,6 +35,7 @@ from portal.models import (
     AidHistory,
     AidHold,
     AidNotice,
+    AnySelect,
     Application,
     ApplicationDecision,
     ApplicationState,
@@ -49,24 +50,29 @@ from portal.models import (
     Organisation,
     Outcome,
     Participation,
+    ResultRow,
     TicketType,
 )
 from portal.platform import cluster
 from portal.platform.exchange_rates import EURO, has_rate
+from portal.platform.unions import read_together
 
 #: Requests for help that may be answered with a yes.
 UNANSWERED_HELP = (HelpState.ASKED, HelpState.QUESTIONED)
 
 
-def waiting_for_team(
-    *, until: date, actor: Actor, now: datetime
-) -> Row[int, int, int, date | None, bool, bool, datetime | None]:
-    """Count what waits for the programme team: links, places without worth, and grants to register.
+def desk_rows(*, until: date, actor: Actor, now: datetime) -> Sequence[ResultRow]:
+    """Read what waits for somebody as one of the `team`, and for their `own` companies."""
+    parts: dict[str, AnySelect] = {}
+    if policy.manages_ledger(actor):
+        parts["team"] = select_team_tasks(until=until, actor=actor, now=now)
+    if ids := actor.represented_ids:
+        parts["own"] = select_owed_declarations(AidDeclaration.organisation_id.in_(ids))
+    return read_together(parts)
 
-    With them comes the first day by which a grant has to be registered, unless it is after `until`,
-    whether aid waits for a rate of exchange, whether it waits for earlier aid to be confirmed, and
-    since when the longest wait for a company's declaration lasts.
-    """
+
+def select_team_tasks(*, until: date, actor: Actor, now: datetime) -> AnySelect:
+    """Select one row about what waits for the team; `due_on` is empty if it is after `until`."""
     today = cluster.today(now=now)
     wanted = select(AidHold.id), asking_for_help(), tickets_with_aid(now=now)
     links = select(ControlLink.id).where(waits_for_judgement()).limit(MOST_COUNTED).subquery()
@@ -79,42 +85,35 @@ def waiting_for_team(
         .subquery()
     )
     places = places_without_worth(today=today).limit(MOST_COUNTED).subquery()
-    query = select(
-        select(func.count()).select_from(links).scalar_subquery(),
-        select(func.count()).select_from(places).scalar_subquery(),
-        select(func.count()).select_from(due).scalar_subquery(),
+    of_others = actor.is_outside(AidDeclaration.organisation_id)
+    return select(
+        select(func.count()).select_from(links).label("links"),
+        select(func.count()).select_from(places).label("places"),
+        select(func.count()).select_from(due).label("grants"),
         select(func.min(due.c.register_due_on))
         .where(due.c.register_due_on <= until)
-        .scalar_subquery(),
-        and_(or_(*(each.exists() for each in wanted)), ~has_rate(EURO, today)),
-        waits_for_history(actor=actor, now=now),
-        select(func.min(AidDeclaration.asked_at))
-        .where(actor.is_outside(AidDeclaration.organisation_id))
-        .scalar_subquery(),
+        .label("due_on"),
+        and_(or_(*(each.exists() for each in wanted)), ~has_rate(EURO, today)).label("lacks_rate"),
+        waits_for_history(actor=actor, now=now).label("lacks_history"),
+        select(func.min(AidDeclaration.asked_at)).where(of_others).label("asked_at"),
     )
-    return db.session.execute(query).one()
 
 
-def owed_declarations(whose: ColumnElement[bool]) -> Sequence[Row[str, str, datetime | None]]:
-    """Return the companies that were asked to declare and have not, the longest wait first."""
-    query = (
+def select_owed_declarations(whose: ColumnElement[bool]) -> AnySelect:
+    """Select the companies that were asked to declare and have not, the longest wait first."""
+    return (
         select(Organisation.slug, Organisation.display_name, AidDeclaration.asked_at)
         .join_from(AidDeclaration, Organisation)
         .where(AidDeclaration.asked_at.is_not(None), whose)
         .order_by(AidDeclaration.asked_at, AidDeclaration.id)
+        .limit(LINES)
     )
-    return db.session.execute(query.limit(LINES)).all()
 
 
-def declarations_owed_by(actor: Actor) -> Sequence[Row[str, str, datetime | None]]:
-    """Return the declarations that somebody can make for their companies."""
-    ids = actor.represented_ids
-    return owed_declarations(AidDeclaration.organisation_id.in_(ids)) if ids else ()
-
-
-def declarations_owed_to(actor: Actor) -> Sequence[Row[str, str, datetime | None]]:
+def declarations_owed_to(actor: Actor) -> Sequence[ResultRow]:
     """Return the declarations that one of the programme team can follow up."""
-    return owed_declarations(actor.is_outside(AidDeclaration.organisation_id))
+    of_others = actor.is_outside(AidDeclaration.organisation_id)
+    return db.session.execute(select_owed_declarations(of_others)).all()
 
 
 def unknown_histories(*, actor: Actor, now: datetime) -> Sequence[Organisation]:

@@ -225,3 +225,14 @@ def test_a_request_that_is_taken_back_leaves_the_desks_and_the_last_declaration(
     assert browser.get("members.organisation", **HERE).text.count("No longer asked to") == 1
     assert not desk_link(browser, staff, LATE)
     assert not desk_link(browser, founder, "Please declare")
+
+
+@pytest.mark.both_databases
+def test_one_desk_has_the_lines_of_the_team_and_of_an_own_company(
+    browser, session, make, company, staff
+):
+    make.Affiliation(person=staff, organisation=company, role="administrator")
+    for each in (company, make.Organisation()):
+        session.add(AidDeclaration(organisation_id=each.id, asked_at=days(-9)))
+    assert desk_link(browser, staff, LATE) == "/aid/#declarations"
+    assert desk_link(browser, staff, "Please declare aid to Fjordlyd")

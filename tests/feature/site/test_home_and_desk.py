@@ -107,7 +107,9 @@ def test_the_desk_puts_first_what_is_due_first(browser, make, at, lines):
 
 
 def test_the_desk_costs_at_most_eighteen_statements(browser, make):
-    browser.sign_in(make.staff("administrator"))
+    person = make.staff("administrator")
+    make.Affiliation(person=person, organisation=make.voting_member(), role="administrator")
+    browser.sign_in(person)
     browser.get("site.desk")
     with recorded_statements() as statements:
         browser.get("site.desk")
