@@ -56,13 +56,10 @@ def of_organisation(
 
 
 def task_lines(*, actor: Actor, now: datetime) -> Iterable[DeskItem]:
-    """Return what waits for the programme team, and for those who bind a company."""
-    for row in waiting.desk_rows(until=today(now=now + SOON), actor=actor, now=now):
-        yield from team_lines(row, now=now) if row.part == "team" else [declaration_line(row)]
-
-
-def team_lines(row: ResultRow, *, now: datetime) -> Iterable[DeskItem]:
     """Ask the programme team who controls whom, and for what is due in the public register."""
+    if not policy.manages_ledger(actor):
+        return
+    row = waiting.waiting_for_team(until=today(now=now + SOON), actor=actor, now=now)
     if row.lacks_rate:
         yield NO_RATE
     if row.lacks_history:
@@ -93,8 +90,11 @@ def team_lines(row: ResultRow, *, now: datetime) -> Iterable[DeskItem]:
         )  # fmt: skip
 
 
-def declaration_line(row: ResultRow) -> DeskItem:
-    """Ask somebody who binds a company for the declaration that staff wait for."""
+def declaration_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
+    """Ask somebody who binds a company for the declaration that staff wait for.
+
+    The programmes read it with their own lines: a desk has no statement to spare.
+    """
     return DeskItem(
         title=Sentence(mails.DECLARE_SUBJECT, {"company": row.display_name}),
         why=Sentence(N_("We need it before we can give you aid, also if you had none.")),

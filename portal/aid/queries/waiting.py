@@ -16,7 +16,6 @@ from sqlalchemy import (
     select,
 )  # fmt: skip
 
-from portal.aid import policy
 from portal.aid.queries import ledger
 from portal.aid.queries.accounts import (
     LINES,
@@ -55,24 +54,13 @@ from portal.models import (
 )
 from portal.platform import cluster
 from portal.platform.exchange_rates import EURO, has_rate
-from portal.platform.unions import read_together
 
 #: Requests for help that may be answered with a yes.
 UNANSWERED_HELP = (HelpState.ASKED, HelpState.QUESTIONED)
 
 
-def desk_rows(*, until: date, actor: Actor, now: datetime) -> Sequence[ResultRow]:
-    """Read what waits for somebody as one of the `team`, and for their `own` companies."""
-    parts: dict[str, AnySelect] = {}
-    if policy.manages_ledger(actor):
-        parts["team"] = select_team_tasks(until=until, actor=actor, now=now)
-    if ids := actor.represented_ids:
-        parts["own"] = select_owed_declarations(AidDeclaration.organisation_id.in_(ids))
-    return read_together(parts)
-
-
-def select_team_tasks(*, until: date, actor: Actor, now: datetime) -> AnySelect:
-    """Select one row about what waits for the team; `due_on` is empty if it is after `until`."""
+def waiting_for_team(*, until: date, actor: Actor, now: datetime) -> ResultRow:
+    """Read what waits for the programme team; `due_on` is empty if it is after `until`."""
     today = cluster.today(now=now)
     wanted = select(AidHold.id), asking_for_help(), tickets_with_aid(now=now)
     links = select(ControlLink.id).where(waits_for_judgement()).limit(MOST_COUNTED).subquery()
@@ -86,7 +74,7 @@ def select_team_tasks(*, until: date, actor: Actor, now: datetime) -> AnySelect:
     )
     places = places_without_worth(today=today).limit(MOST_COUNTED).subquery()
     of_others = actor.is_outside(AidDeclaration.organisation_id)
-    return select(
+    query = select(
         select(func.count()).select_from(links).label("links"),
         select(func.count()).select_from(places).label("places"),
         select(func.count()).select_from(due).label("grants"),
@@ -97,6 +85,7 @@ def select_team_tasks(*, until: date, actor: Actor, now: datetime) -> AnySelect:
         waits_for_history(actor=actor, now=now).label("lacks_history"),
         select(func.min(AidDeclaration.asked_at)).where(of_others).label("asked_at"),
     )
+    return db.session.execute(query).one()
 
 
 def select_owed_declarations(whose: ColumnElement[bool]) -> AnySelect:
@@ -108,6 +97,12 @@ def select_owed_declarations(whose: ColumnElement[bool]) -> AnySelect:
         .order_by(AidDeclaration.asked_at, AidDeclaration.id)
         .limit(LINES)
     )
+
+
+def select_own_declarations(actor: Actor, *, now: datetime) -> AnySelect | None:
+    """Select the declarations that somebody can make for their companies."""
+    ids = actor.represented_ids
+    return select_owed_declarations(AidDeclaration.organisation_id.in_(ids)) if ids else None
 
 
 def declarations_owed_to(actor: Actor) -> Sequence[ResultRow]:

@@ -4,6 +4,8 @@ from collections.abc import Callable, Iterable, Mapping
 from datetime import datetime
 from typing import Any
 
+from portal.aid.panels import declaration_line
+from portal.aid.queries.waiting import select_own_declarations
 from portal.core.hooks import hook_into
 from portal.models import Actor
 from portal.platform.unions import read_together
@@ -62,6 +64,7 @@ SUBJECTS: Mapping[str, tuple[Callable[..., Any], Callable[..., DeskItem | None]]
     "application": (select_live_applications, application_line),
     "offer": (select_ending_offers, offer_line),
     "agreement": (select_agreements_to_sign, agreement_line),
+    "declaration": (select_own_declarations, declaration_line),
     "session": (select_sessions_on_desk, session_line),
     "message": (select_waiting_messages, message_line),
     "milestone": (select_milestones_on_desk, milestone_line),

@@ -4,6 +4,7 @@ from datetime import date
 from typing import Any
 
 from portal.models import (
+    AidDeclaration,
     AidKind,
     AidNotice,
     AuditEvent,
@@ -113,6 +114,7 @@ def make_money(programme: Any, organisation: Any, staff: Any) -> dict[str, Any]:
     )
     put(AidNotice(entry_id=aid.id, register_due_on=days(3).date()))
     factories.AidHistory(organisation_id=organisation.id)
+    put(AidDeclaration(organisation_id=organisation.id, asked_at=days(-9)))
     link = factories.ControlLink(child=organisation)
     line = BudgetLine(programme=programme, year=2025, title="Mentors", amount=100_00)
     put(line)
