@@ -4,7 +4,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.aid.service import ledger
-from portal.models import AidEntry, CohortState, OutgoingMail
+from portal.models import AidDeclaration, AidEntry, CohortState, ExchangeRate, OutgoingMail
 from tests.factories.base import days
 from tests.support.overlaps import meanwhile
 
@@ -98,3 +98,19 @@ def test_a_declaration_does_not_cover_a_line_that_is_being_entered(make, pending
     founder = make.colleague(place.organisation, "administrator")
     word = pending("aid.declaration", {"declares": "y"}, by=founder, slug=place.organisation.slug)
     assert at_once(pasted(pending, 700), word).status_code == 422
+
+
+def test_a_signature_answers_the_first_request_that_is_being_made(
+    session, make, pending, at_once, place
+):
+    rate = {"currency": "EUR", "millionths": 10_000_000, "asked_at": days(0)}
+    session.add(ExchangeRate(quoted_on=days(-1).date(), **rate))
+    line = {"kind": "voucher", "quantity": 1, "worth": 5_000_00, "price": 0, "scheme": "small"}
+    place.agreement = make.Agreement(cohort_id=place.cohort.id, support=[line])
+    founder = make.colleague(place.organisation, "administrator")
+    ticks = {"agrees": "y", "declares": "y"}
+    signing = pending("programmes.sign_agreement", ticks, by=founder, id=place.id)
+    asking = pending("aid.ask_to_declare", slug=place.organisation.slug)
+    assert at_once(asking, signing).status_code == 302
+    declaration = session.scalars(select(AidDeclaration)).one()
+    assert (declaration.asked_at, declaration.declared_by) == (None, founder)

@@ -156,7 +156,7 @@ def fingerprint(organisation: Organisation) -> str:
 
 
 def declaration_of(organisation: Organisation) -> AidDeclaration | None:
-    """Return what an organisation last declared on its account, or was asked to."""
+    """Return what an organisation last declared, or was asked to."""
     query = select(AidDeclaration).where(AidDeclaration.organisation_id == organisation.id)
     return db.session.scalar(query.options(joinedload(AidDeclaration.declared_by)))
 

@@ -1,6 +1,7 @@
-"""A company declares that all aid from others is listed, by itself or because staff ask it to."""
+"""A company declares that all aid from others is listed: on its account, or as it asks for aid."""
 
 from datetime import datetime
+from uuid import UUID
 
 from portal.aid import mails as letters
 from portal.aid.audit_actions import AidAction
@@ -28,7 +29,7 @@ def ask_for_declaration(organisation: Organisation, *, actor: Actor, now: dateti
 
 def take_back_request(organisation: Organisation, *, actor: Actor, now: datetime) -> None:
     """Stop waiting for a declaration, unless it has come meanwhile. An earlier one stays."""
-    lock_by_name(EARLIER_AID)
+    lock_by_name(f"declaration:{organisation.id}")
     declaration = accounts.declaration_of(organisation)
     if declaration and declaration.asked_at:
         declaration.asked_at = declaration.asked_by_id = None
@@ -38,10 +39,24 @@ def take_back_request(organisation: Organisation, *, actor: Actor, now: datetime
 def declare_all_listed(
     organisation: Organisation, *, seen: str, actor: Actor, now: datetime
 ) -> None:
-    """Keep a company's word about the list that it has `seen`, and tell who asked for it."""
-    declaration = lock_declaration(organisation, now=now)
+    """Keep a company's word about the list that it has `seen`."""
+    lock_by_name(EARLIER_AID)  # so that the list stays as it is
     if seen != accounts.fingerprint(organisation):
         raise Mistake("seen", CHANGED)
+    keep_declaration(organisation, seen=seen, actor=actor, now=now)
+
+
+def declare_for_aid(organisation_id: UUID | None, *, actor: Actor, now: datetime) -> None:
+    """Keep on the account what was ticked for a place or for help, if by one who binds it."""
+    if actor.represents(organisation_id):
+        organisation = db.session.get_one(Organisation, organisation_id)
+        seen = accounts.fingerprint(organisation)
+        keep_declaration(organisation, seen=seen, actor=actor, now=now)
+
+
+def keep_declaration(organisation: Organisation, *, seen: str, actor: Actor, now: datetime) -> None:
+    """Make this a company's latest declaration, and tell who asked for one."""
+    declaration = lock_declaration(organisation, now=now)
     if is_repeated(declaration, seen=seen, actor=actor, now=now):
         return
     if declaration.asked_at:
@@ -63,8 +78,8 @@ def is_repeated(declaration: AidDeclaration, *, seen: str, actor: Actor, now: da
 
 
 def lock_declaration(organisation: Organisation, *, now: datetime) -> AidDeclaration:
-    """Return a company's declaration, or a blank one; no earlier aid is entered meanwhile."""
-    lock_by_name(EARLIER_AID)
+    """Return a company's declaration, or a blank one."""
+    lock_by_name(f"declaration:{organisation.id}")  # there may be no row to lock yet
     declaration = accounts.declaration_of(organisation)
     if declaration is None:
         declaration = AidDeclaration(organisation_id=organisation.id, created_at=now)

@@ -10,6 +10,7 @@ from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _, ngettext
 
+from portal.aid.service.declarations import declare_for_aid
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.events import checks, policy, rules
@@ -168,11 +169,14 @@ def substitute(delegate: Delegate, form: SubstituteForm) -> ResponseReturnValue:
 def change_ticket(delegate: Delegate, form: ChangeTicketForm) -> ResponseReturnValue:
     """Change to another ticket; the place is kept until the other is held."""
     if form.accepted:
+        actor, now = current_actor(), request_time()
         arguments = {"purchase_reference": form.reference, "seen": form.seen.data or ""}
         ticket_changes.change_ticket(
-            delegate, form.chosen_ticket_id, **arguments, actor=current_actor(), now=request_time()
+            delegate, form.chosen_ticket_id, **arguments, actor=actor, now=now
         )
-        if policy.event_staff(current_actor()):
+        if form.ticket_id.data in form.aided:
+            declare_for_aid(delegate.organisation_id, actor=actor, now=now)
+        if policy.event_staff(actor):
             warn_if_for_members(delegate.event, [delegate.ticket], delegate.organisation_id)
         return redirect_with_message(delegate.id, _("The ticket is changed."))
     changeable = {DelegateState.CONFIRMED, DelegateState.REQUESTED}

@@ -7,6 +7,7 @@ from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
+from portal.aid.service.declarations import declare_for_aid
 from portal.events import policy, rules
 from portal.events.forms.registrations import OneselfForm, RegisterForForm, RegisterForm
 from portal.events.presentation.waiting_list import describe_state
@@ -29,6 +30,8 @@ def register(event: Event, form: RegisterForm) -> ResponseReturnValue:
     if form.accepted:
         booking = form.booking(form.organisation_id)
         registration_id = service.register_delegates(event, booking, actor=actor, now=now)
+        if form.brings_aid():
+            declare_for_aid(form.organisation_id, actor=actor, now=now)
         return redirect(url_for(".registration", id=registration_id))
     if policy.event_staff(actor) and not actor.standings:
         return redirect(url_for(".register_for", slug=event.slug))

@@ -6,6 +6,7 @@ from flask import Response, flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
+from portal.aid.service.declarations import declare_for_aid
 from portal.initiatives import policy, rules
 from portal.initiatives.forms.catalogue import EditItemForm, NewItemForm
 from portal.initiatives.forms.requests import AskForm
@@ -92,6 +93,8 @@ def ask(item: CatalogueItem, form: AskForm) -> ResponseReturnValue:
     help_request = request_service.make_request(
         item, company, requested, key=key, actor=actor, now=now
     )
+    if "declares" in form:
+        declare_for_aid(company.id, actor=actor, now=now)
     flash(_("They have it. You get an answer by the day that stands below."), "good")
     return redirect(url_for(".help_request", id=help_request.id))
 

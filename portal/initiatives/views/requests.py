@@ -4,6 +4,7 @@ from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
+from portal.aid.service.declarations import declare_for_aid
 from portal.initiatives import policy, rules
 from portal.initiatives.audit_actions import HelpAction
 from portal.initiatives.forms.requests import (
@@ -233,7 +234,10 @@ def take(help_request: HelpRequest, form: TakeForm) -> ResponseReturnValue:
     """Take what was offered."""
     if not form.accepted:
         return render_request(help_request, form)
-    service.accept_offer(help_request, actor=current_actor(), now=request_time())
+    actor, now = current_actor(), request_time()
+    service.accept_offer(help_request, actor=actor, now=now)
+    if "declares" in form:
+        declare_for_aid(help_request.organisation_id, actor=actor, now=now)
     flash(_("It is agreed. They get in touch with you."), "good")
     return back_to(help_request)
 

@@ -4,6 +4,7 @@ from flask import flash, redirect, render_template, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
+from portal.aid.service.declarations import declare_for_aid
 from portal.models import Application, Offer, OfferState
 from portal.programmes import policy
 from portal.programmes.forms.offers import (
@@ -50,8 +51,10 @@ def offer(offer: Offer) -> ResponseReturnValue:
 def accept_offer(offer: Offer, form: AcceptForm) -> ResponseReturnValue:
     """Take the offered place and sign its agreement."""
     if form.accepted:
-        name = form.name.data or ""
-        joined = service.try_signing(offer, name=name, actor=current_actor(), now=request_time())
+        name, actor, now = form.name.data or "", current_actor(), request_time()
+        joined = service.try_signing(offer, name=name, actor=actor, now=now)
+        if "declares" in form:
+            declare_for_aid(offer.application.organisation_id, actor=actor, now=now)
         if joined is None:
             flash(_("You cannot sign today. The offer runs on, and the team writes to you."))
             return redirect(url_for(".offer", id=offer.application_id))

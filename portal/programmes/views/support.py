@@ -6,6 +6,7 @@ from flask_babel import gettext as _
 
 from portal.aid.queries import ledger as aid_queries
 from portal.aid.queries.accounts import declaration_of
+from portal.aid.service.declarations import declare_for_aid
 from portal.models import Cohort, Participation
 from portal.programmes import policy
 from portal.programmes.forms.support import (
@@ -47,14 +48,7 @@ def write_package(cohort: Cohort, form: PackageForm) -> ResponseReturnValue:
 def sign_agreement(participation: Participation, form: SignForm) -> ResponseReturnValue:
     """Show the agreement of a company that came without an application; who may, signs it."""
     if form.accepted:
-        name, seen, now = form.name.data or "", form.seen_version.data, request_time()
-        if service.sign_agreement(
-            participation, name=name, seen=seen, actor=current_actor(), now=now
-        ):
-            flash(_("The agreement is signed."))
-            return redirect(url_for(".participation", id=participation.id))
-        flash(_("You cannot sign today. The place stays yours, and the team writes to you."))
-        return redirect(url_for(".sign_agreement", id=participation.id))
+        return sign_from_form(participation, form)
     is_open = participation.is_present and not participation.signed_at
     return form.page(
         "programmes/support/sign.html",
@@ -63,6 +57,20 @@ def sign_agreement(participation: Participation, form: SignForm) -> ResponseRetu
         lines=support_lines(participation.agreement.support) if participation.agreement else [],
         signs=policy.signs_agreement(current_actor(), participation) and is_open,
     )
+
+
+def sign_from_form(participation: Participation, form: SignForm) -> ResponseReturnValue:
+    """Sign, and lead on to the company's page; or back, where its aid does not fit today."""
+    name, seen = form.name.data or "", form.seen_version.data
+    actor, now = current_actor(), request_time()
+    is_signed = service.sign_agreement(participation, name=name, seen=seen, actor=actor, now=now)
+    if "declares" in form:
+        declare_for_aid(participation.organisation_id, actor=actor, now=now)
+    if is_signed:
+        flash(_("The agreement is signed."))
+        return redirect(url_for(".participation", id=participation.id))
+    flash(_("You cannot sign today. The place stays yours, and the team writes to you."))
+    return redirect(url_for(".sign_agreement", id=participation.id))
 
 
 @bp.route("/manage/participations/<uuid:id>/unused", methods=["GET", "POST"])

@@ -1,4 +1,4 @@
-"""A company declares on its account that all aid from others is listed."""
+"""A company declares that all aid from others is listed."""
 
 from datetime import timedelta
 
@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.core import clock
-from portal.models import AidDeclaration, AidKind, AuditEvent, OutgoingMail
+from portal.models import AidDeclaration, AidKind, AuditEvent, ExchangeRate, OutgoingMail
 from tests.factories import days
 from tests.support.browser import data_to_submit
 
@@ -236,3 +236,40 @@ def test_one_desk_has_the_lines_of_the_team_and_of_an_own_company(
         session.add(AidDeclaration(organisation_id=each.id, asked_at=days(-9)))
     assert desk_link(browser, staff, LATE) == "/aid/#declarations"
     assert desk_link(browser, staff, "Please declare aid to Fjordlyd")
+
+
+@pytest.fixture
+def place(session, make, company):
+    """Return a place with an agreement to sign, and so much aid in kroner."""
+    rate = {"currency": "EUR", "millionths": 10_000_000, "asked_at": clock.now()}
+    session.add(ExchangeRate(quoted_on=days(-1).date(), **rate))
+
+    def with_aid(kroner):
+        line = {"kind": "voucher", "quantity": 1, "worth": kroner * 100, "price": 0}
+        agreement = make.Agreement(support=[line | {"scheme": "small"}] if kroner else [])
+        return make.Participation(organisation=company, agreement=agreement)
+
+    return with_aid
+
+
+@pytest.mark.parametrize(("kroner", "fits"), [(5_000, True), (5_000_000, False)])
+def test_a_signature_answers_the_request(browser, session, founder, staff, place, kroner, fits):
+    to_sign = place(kroner)
+    browser.sign_in(staff)
+    browser.press("aid.account", "Ask the company to declare", **HERE)
+    browser.sign_in(founder)
+    assert "Please declare aid" in browser.get("site.desk").text
+    browser.fill("programmes.sign_agreement", YES | {"agrees": "y"}, id=to_sign.id)
+    assert bool(to_sign.signed_at) is fits
+    assert "Please declare aid" not in browser.get("site.desk").text
+    assert readers(session, "has declared") == [staff.id]
+    browser.sign_in(staff)
+    assert f"{founder.name} declared on" in browser.get("aid.grant", **HERE).text
+
+
+def test_a_signature_for_a_place_without_aid_declares_nothing(browser, session, founder, place):
+    to_sign = place(0)
+    browser.sign_in(founder)
+    browser.fill("programmes.sign_agreement", {"agrees": "y"}, id=to_sign.id)
+    assert to_sign.signed_at
+    assert declared_by(session) == []

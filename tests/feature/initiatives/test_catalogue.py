@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import AidEntry, HelpRequest, HelpState, HelpUnit, VatCode
+from portal.models import AidDeclaration, AidEntry, HelpRequest, HelpState, HelpUnit, VatCode
 from tests.feature.initiatives.request_steps import NOW, WISH, answer, ask, only
 from tests.support.browser import data_to_submit
 
@@ -70,9 +70,20 @@ def test_what_became_aid_after_they_asked_is_declared_and_taken(
     browser.sign_in(asked.asked_by, now=NOW)
     page = browser.press("initiatives.help_request", "Take it", id=asked.id, expect=422)
     assert "List it first" in page.select_one("#declares-error").text
+    assert session.scalars(select(AidDeclaration)).all() == []
     browser.fill("initiatives.help_request", {"declares": "y"}, id=asked.id)
+    assert session.scalars(select(AidDeclaration.declared_by_id)).all() == [asked.asked_by_id]
     assert (asked.state, asked.declared) == (HelpState.AGREED, True)
     assert session.scalars(select(AidEntry.cents)).all() == [1000_00]
+
+
+@pytest.mark.usefixtures("aid")
+@pytest.mark.parametrize(("role", "kept"), [("representative", 1), ("member", 0)])
+def test_the_account_keeps_the_declaration_of_one_who_binds_the_company(
+    browser, make, session, member, item, role, kept
+):
+    ask(browser, make, member, item, role=role)
+    assert len(session.scalars(select(AidDeclaration)).all()) == kept
 
 
 def test_an_offer_keeps_a_benefit_that_is_not_promised_any_more(browser, make, item, expert):

@@ -143,3 +143,11 @@ def test_the_agreement_is_signed_and_read_with_the_worth_that_was_offered(
     place = browser.get("programmes.participation", id=entry.about_id)
     signed = browser.open("GET", place.find("a", string="the signed agreement")["href"])
     assert "NOK 2,000,000" in signed.text
+
+
+def test_what_is_declared_with_an_offer_stands_on_the_account(
+    browser, company, founder, applications
+):
+    browser.sign_in(founder)
+    browser.fill("programmes.accept_offer", SIGNED, id=applications[0].id)
+    assert f"{founder.name} declared on" in browser.get("aid.account", slug=company.slug).text

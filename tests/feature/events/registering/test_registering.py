@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy import func, select
 
 from portal.models import (
+    AidDeclaration,
     AidEntry,
     Delegate,
     DelegateState,
@@ -323,13 +324,17 @@ def test_a_company_declares_other_aid_before_a_place_that_is_aid(
     assert "gave us in the last 5 years is listed" in page.text
     assert page.find("a", string="List aid from others")
     browser.fill("events.register", anna | {"declares": True}, slug="ibc")
+    word = session.scalars(select(AidDeclaration).filter_by(declared_by=boss)).one()
+    word.declared_at = None
     bo = row_fields(0, "Bo", "bo@nordlys.no", ticket_id=str(ticket.id))
     browser.fill("events.register", bo, slug="ibc")
     other = session.scalar(select(Delegate).where(Delegate.ticket_id == ticket.id))
     change = {"ticket_id": str(stand.id)}
     page = browser.fill("events.change_ticket", change, expect=422, id=other.id)
     assert "List it first" in page.select_one("#declares-error").text
+    assert word.declared_at is None
     browser.fill("events.change_ticket", change | {"declares": True}, id=other.id)
+    assert word.declared_at
     assert session.scalar(select(func.sum(AidEntry.cents))) == 2 * 2_000_00
 
 
