@@ -267,16 +267,23 @@ def predates_merge() -> ColumnElement[bool]:
 
 
 def is_of_merged_company(beside: FigureRequest) -> ColumnElement[bool]:
-    """Return what is true of a request untouched since it was to another company than `beside`."""
-    own = aliased(AuditEvent)
-    companies = select(own.organisation_id).where(
-        own.subject_type == FigureRequest.__tablename__, own.subject_id == beside.id
+    """Return what is true of a request untouched since it was to another company than `beside`.
+
+    Where `beside` was made to the company that went, they are one from its first step afterwards.
+    """
+    steps = select(AuditEvent.organisation_id, AuditEvent.at).where(
+        AuditEvent.subject_type == FigureRequest.__tablename__, AuditEvent.subject_id == beside.id
     )
+    history = db.session.execute(steps.order_by(AuditEvent.seq)).all()
+    company_id = history[0].organisation_id if history else beside.organisation_id
+    is_same = AuditEvent.organisation_id == company_id
+    if since := next((step.at for step in history if step.organisation_id != company_id), None):
+        is_same |= AuditEvent.at >= since
     in_history = exists().where(
         AuditEvent.subject_type == FigureRequest.__tablename__,
         AuditEvent.subject_id == FigureRequest.id,
     )
-    return in_history & ~in_history.where(AuditEvent.organisation_id.in_(companies))
+    return in_history & ~in_history.where(is_same)
 
 
 def end_reported_elsewhere(place: Participation | Application) -> CompanyFate | None:

@@ -9,6 +9,7 @@ from portal.models import FigureRequest
 from portal.programmes.queries.figure_curves import values_of_others
 from portal.programmes.queries.figure_sheets import reported_values
 from tests.feature.governance.merges import merge_organisations
+from tests.feature.programmes.figures.request_steps import newest_link
 from tests.feature.programmes.figures.test_portfolio import cells, change_of
 
 pytestmark = pytest.mark.both_databases
@@ -143,3 +144,52 @@ def test_a_mistake_about_the_buyer_leaves_what_became_of_the_one_that_went(
         browser.press("programmes.figure_request", "Ask again", id=figure_request.id)
     assert (copy.state, copy.fate) == ("waived", "closed")
     assert asked_since.fate == corrected_to
+
+
+@pytest.mark.parametrize("corrected_to", [None, "sold"])
+def test_a_mistake_about_the_one_that_went_leaves_what_became_of_the_buyer(
+    browser, make, team, place, figure_request, merge, later, corrected_to
+):
+    def enter(fate, on):
+        given = {"fate": fate, "source_note": "By telephone"}
+        browser.sign_in(team)
+        browser.fill("programmes.enter_figures", given, id=on.id)
+
+    lost = make.Participation(state="active", joined_on=date(2026, 3, 2))
+    at_end = {"moment": "end", "as_of": date(2026, 4, 1)}
+    told = make.FigureRequest(participation=lost, **at_end)
+    copy = make.FigureRequest(participation__organisation=place.organisation, **at_end)
+    enter("unreachable", on=told)
+    enter("closed", on=figure_request)
+    later(2026, 6, 1)
+    merge(place, lost)
+    later(2026, 6, 2)
+    asked_since = make.FigureRequest(participation=lost, moment="during", as_of=date(2026, 5, 1))
+    enter("closed", on=told)
+    assert asked_since.fate == "closed"
+    if corrected_to:
+        enter(corrected_to, on=told)
+    else:
+        browser.press("programmes.figure_request", "Ask again", id=told.id)
+    assert (copy.state, copy.fate) == ("waived", "closed")
+    assert asked_since.fate == corrected_to
+
+
+def test_what_the_merged_company_says_by_a_link_is_undone_in_all_its_programmes(
+    browser, session, make, team, place, figure_request, merge, later
+):
+    kept = make.Participation(state="active", joined_on=date(2026, 3, 2))
+    make.colleague(kept.organisation, "administrator")
+    other = make.FigureRequest(participation=kept, moment="end", as_of=date(2026, 4, 1))
+    figure_request.asks_fate = True
+    later(2026, 3, 10)
+    merge(kept, place)
+    later(2026, 3, 11)
+    browser.sign_in(team)
+    browser.press("programmes.figure_request", "Send the letter again", id=figure_request.id)
+    link = newest_link(session)
+    browser.fill("figures.answer", {"fate": "closed"}, token=link)
+    assert (other.state, other.fate) == ("waived", "closed")
+    corrected = {"fate": "trading", "figure_employees": "3", "source_note": "By telephone"}
+    browser.fill("programmes.enter_figures", corrected, id=figure_request.id)
+    assert (other.state, other.fate) == ("open", None)
