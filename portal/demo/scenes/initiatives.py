@@ -8,7 +8,7 @@ from uuid_utils.compat import uuid7
 
 from portal.aid.queries import accounts
 from portal.aid.queries.ledger import entries_about, history_of, scheme
-from portal.aid.service import ledger, schemes, undertakings
+from portal.aid.service import declarations, ledger, schemes, undertakings
 from portal.demo.content import Entry, read, texts
 from portal.demo.scenes.aid import SMALL_AID
 from portal.demo.staff import PROGRAMME_LEAD
@@ -137,6 +137,8 @@ def request_help(demo: Demo, entry: Entry, *, now: datetime) -> None:
     request = RequestedHelp(quantity=entry["quantity"], text=entry["message"])
     actor = demo.actor(entry["person"], now=now)
     requests.make_request(item, company, request, key=uuid7(), actor=actor, now=now)
+    if item.scheme_id:
+        declarations.declare_for_aid(company.id, actor=actor, now=now)
 
 
 def send_reminders(_demo: Demo, *, now: datetime) -> None:
