@@ -93,9 +93,7 @@ def taken_back(entry: AidEntry) -> list[tuple[str, str]]:
 
 def write_rate_of(entry: Any) -> str:
     """Return what one euro cost when a line was valued, with who said so, and its day."""
-    rate = translate(
-        N_("NOK %(amount)s"), amount=write_rate(Decimal(entry.rate_millionths).scaleb(-6))
-    )
+    rate = language.with_currency(write_rate(Decimal(entry.rate_millionths).scaleb(-6)), "NOK")
     source = entry.rate_source
     source_name = translate(source) if source == AS_ENTERED else source
     return ", ".join(filter(None, (rate, source_name, language.day(entry.rate_on))))

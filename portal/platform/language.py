@@ -427,7 +427,7 @@ def _number(value: float | Decimal, language: str) -> str:
 
 
 def money(hundredths: int, currency: str) -> str:
-    """Write an amount with its currency: NOK 4,500."""
+    """Write an amount with its currency, so that no line breaks between them: NOK 4,500."""
     return _money(hundredths, currency, current())
 
 
@@ -435,9 +435,14 @@ def money(hundredths: int, currency: str) -> str:
 def _money(hundredths: int, currency: str, language: str) -> str:
     pattern = "#,##0" if hundredths % 100 == 0 else "#,##0.00"
     figures = format_decimal(Decimal(hundredths) / 100, format=pattern, locale=LOCALES[language])
-    if currency == "NOK":
-        return translate(N_("NOK %(amount)s"), amount=figures)
-    return f"{currency} {figures}"
+    return with_currency(figures, currency)
+
+
+def with_currency(figures: str, currency: str) -> str:
+    """Put the currency on its side of a number that is written already."""
+    kroner = currency == "NOK"
+    text = translate(N_("NOK %(amount)s"), amount=figures) if kroner else f"{currency} {figures}"
+    return text.replace(" ", "\N{NO-BREAK SPACE}")
 
 
 #: How each kind of value is written in a gap; a moment is a day too, so that it comes first.

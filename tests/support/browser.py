@@ -23,9 +23,10 @@ from tests.support.page_checks import check_page
 from tests.support.statements import BUDGETS, MOST, reads
 
 Expected = int | set[int]
-#: The spaces in a date at which no line breaks; tests write dates with plain spaces.
+#: The spaces in a date or a sum at which no line breaks; tests write them as plain spaces.
 UNBROKEN = re.compile(
-    r"(?<=\d)(\.?)\N{NO-BREAK SPACE}(?=[A-Za-z]{3})|(?<=at|l\.)\N{NO-BREAK SPACE}(?=\d)"
+    r"(?<=\d)(\.?)\N{NO-BREAK SPACE}(?=[A-Za-z]{3}|kr)|(?<=at|l\.)\N{NO-BREAK SPACE}(?=\d)"
+    r"|(?<=[A-Z]{3})\N{NO-BREAK SPACE}(?=[-−\d])"
 )
 
 

@@ -15,3 +15,12 @@ def test_what_the_portal_writes_it_reads_back(app):
 
     with app.app_context():
         write_and_read()
+
+
+def test_no_line_breaks_between_a_sum_and_its_currency(app):
+    written = []
+    for spoken in ("en", "nb"):
+        with app.app_context(), language.in_language(spoken):
+            written += [money.amount(4_500_00), money.amount(-103_44, "EUR")]
+    joined = [text.replace("\N{NO-BREAK SPACE}", "~") for text in written]
+    assert joined == ["NOK~4,500", "EUR~-103.44", "4~500~kr", "EUR~-103,44"]

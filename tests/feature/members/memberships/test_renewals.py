@@ -130,7 +130,7 @@ def test_members_and_the_list_for_invoices_are_told_one_price_for_good(
     run = begun()
     browser.press("members.renewal_run", "Renew 3 members", id=run.id)
     work()
-    assert "costs NOK 4,500" in letters(chair.email)[0].text
+    assert "costs NOK\u00a04,500" in letters(chair.email)[0].text
     session.execute(update(TierPrice).values(price_ore=1))
     browser.get("members.export_renewals", id=run.id)
     first, _second, left_out, *_rest = browser.response.text.splitlines()[1:]
