@@ -29,8 +29,7 @@ def ask_for_declaration(organisation: Organisation, *, actor: Actor, now: dateti
 
 def take_back_request(organisation: Organisation, *, actor: Actor, now: datetime) -> None:
     """Stop waiting for a declaration, unless it has come meanwhile. An earlier one stays."""
-    lock_by_name(f"declaration:{organisation.id}")
-    declaration = accounts.declaration_of(organisation)
+    declaration = lock_latest(organisation)
     if declaration and declaration.asked_at:
         declaration.asked_at = declaration.asked_by_id = None
         audit.record(AidAction.DECLARATION_WAIVED, organisation, actor=actor, now=now)
@@ -79,9 +78,14 @@ def is_repeated(declaration: AidDeclaration, *, seen: str, actor: Actor, now: da
 
 def lock_declaration(organisation: Organisation, *, now: datetime) -> AidDeclaration:
     """Return a company's declaration, or a blank one."""
-    lock_by_name(f"declaration:{organisation.id}")  # there may be no row to lock yet
-    declaration = accounts.declaration_of(organisation)
+    declaration = lock_latest(organisation)
     if declaration is None:
         declaration = AidDeclaration(organisation_id=organisation.id, created_at=now)
         db.session.add(declaration)
     return declaration
+
+
+def lock_latest(organisation: Organisation) -> AidDeclaration | None:
+    """Return a company's declaration, if any; locked by name, as there may be no row yet."""
+    lock_by_name(f"declaration:{organisation.id}")
+    return accounts.declaration_of(organisation)

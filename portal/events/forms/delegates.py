@@ -230,9 +230,13 @@ class ChangeTicketForm(Form):
         if outdated := self.prices.why_outdated(self.ticket_id.data, gets_aid=bool(self.aided)):
             self.ticket_id.errors = [language.translate_sentence(outdated)]
             self.accepted = False
-        if self.ticket_id.data in self.aided and not self.declares.data:
+        if self.brings_aid() and not self.declares.data:
             self.declares.errors = [LIST_FIRST]
             self.accepted = False
+
+    def brings_aid(self) -> bool:
+        """Tell whether the ticket that was chosen is aid to the company."""
+        return self.ticket_id.data in self.aided
 
     @property
     def chosen_ticket_id(self) -> UUID:

@@ -174,7 +174,7 @@ def change_ticket(delegate: Delegate, form: ChangeTicketForm) -> ResponseReturnV
         ticket_changes.change_ticket(
             delegate, form.chosen_ticket_id, **arguments, actor=actor, now=now
         )
-        if form.ticket_id.data in form.aided:
+        if form.brings_aid():
             declare_for_aid(delegate.organisation_id, actor=actor, now=now)
         if policy.event_staff(actor):
             warn_if_for_members(delegate.event, [delegate.ticket], delegate.organisation_id)

@@ -119,15 +119,31 @@ def test_the_buyer_is_asked_still_when_the_one_that_went_said_that_it_was_sold(
     assert asked.state == state
 
 
-@pytest.mark.parametrize("corrected_to", [None, "sold"])
-def test_a_mistake_about_the_buyer_leaves_what_became_of_the_one_that_went(
-    browser, make, team, place, figure_request, merge, later, corrected_to
-):
-    def enter(fate, on):
+@pytest.fixture
+def enter(browser, team):
+    def by_telephone(fate, on):
         given = {"fate": fate, "source_note": "By telephone"}
         browser.sign_in(team)
         browser.fill("programmes.enter_figures", given, id=on.id)
 
+    return by_telephone
+
+
+@pytest.fixture
+def correct(browser, enter):
+    def enter_or_ask_again(figure_request, *, to):
+        if to:
+            enter(to, on=figure_request)
+        else:
+            browser.press("programmes.figure_request", "Ask again", id=figure_request.id)
+
+    return enter_or_ask_again
+
+
+@pytest.mark.parametrize("corrected_to", [None, "sold"])
+def test_a_mistake_about_the_buyer_leaves_what_became_of_the_one_that_went(
+    make, place, figure_request, merge, later, enter, correct, corrected_to
+):
     lost = make.Participation(state="active", joined_on=date(2026, 3, 2))
     at_end = {"moment": "end", "as_of": date(2026, 4, 1)}
     told = make.FigureRequest(participation=lost, **at_end)
@@ -138,23 +154,15 @@ def test_a_mistake_about_the_buyer_leaves_what_became_of_the_one_that_went(
     later(2026, 6, 2)
     asked_since = make.FigureRequest(participation__organisation=place.organisation, **at_end)
     enter("closed", on=figure_request)
-    if corrected_to:
-        enter(corrected_to, on=figure_request)
-    else:
-        browser.press("programmes.figure_request", "Ask again", id=figure_request.id)
+    correct(figure_request, to=corrected_to)
     assert (copy.state, copy.fate) == ("waived", "closed")
     assert asked_since.fate == corrected_to
 
 
 @pytest.mark.parametrize("corrected_to", [None, "sold"])
 def test_a_mistake_about_the_one_that_went_leaves_what_became_of_the_buyer(
-    browser, make, team, place, figure_request, merge, later, corrected_to
+    make, place, figure_request, merge, later, enter, correct, corrected_to
 ):
-    def enter(fate, on):
-        given = {"fate": fate, "source_note": "By telephone"}
-        browser.sign_in(team)
-        browser.fill("programmes.enter_figures", given, id=on.id)
-
     lost = make.Participation(state="active", joined_on=date(2026, 3, 2))
     at_end = {"moment": "end", "as_of": date(2026, 4, 1)}
     told = make.FigureRequest(participation=lost, **at_end)
@@ -167,10 +175,7 @@ def test_a_mistake_about_the_one_that_went_leaves_what_became_of_the_buyer(
     asked_since = make.FigureRequest(participation=lost, moment="during", as_of=date(2026, 5, 1))
     enter("closed", on=told)
     assert asked_since.fate == "closed"
-    if corrected_to:
-        enter(corrected_to, on=told)
-    else:
-        browser.press("programmes.figure_request", "Ask again", id=told.id)
+    correct(told, to=corrected_to)
     assert (copy.state, copy.fate) == ("waived", "closed")
     assert asked_since.fate == corrected_to
 
