@@ -1,7 +1,7 @@
 """What is asked about aid: what was given, what is taken back, who controls whom."""
 
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from datetime import date
 from decimal import Decimal
@@ -225,19 +225,19 @@ class GrantForm(ForPlaceForm):
         form.scheme.choices = [
             SelectChoice(each.scheme.key, localized_text(each.scheme, "name")) for each in rooms
         ]
-        form.scheme.description = "; ".join(
-            translate_sentence(write_room(each, on)) for each in rooms
-        )
+        form.scheme.description = "; ".join(map(translate_sentence, write_rooms(rooms, on)))
         form.offer_places(accounts.places_taken_back(subjects[0]))
         return form
 
 
-def write_room(room: SchemeRoom, on: date) -> Sentence:
-    """Write how much fits on a legal basis, in kroner where there is a rate."""
-    left = Money(room.available, EURO)
+def write_rooms(rooms: Sequence[SchemeRoom], on: date) -> Iterator[Sentence]:
+    """Write how much fits on each legal basis, in kroner where there is a rate."""
+    currency, rate = EURO, Decimal(1)
     with suppress(Refused):
-        left = Money(int(room.available * rate_on(EURO, on).rate), KRONER)
-    return Sentence(ROOM, {"scheme": Bilingual.of(room.scheme, "name"), "left": left})
+        currency, rate = KRONER, rate_on(EURO, on).rate
+    for room in rooms:
+        left = Money(int(room.available * rate), currency)
+        yield Sentence(ROOM, {"scheme": Bilingual.of(room.scheme, "name"), "left": left})
 
 
 class EarlierAidForm(AidForm):

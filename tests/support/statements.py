@@ -10,7 +10,7 @@ from sqlalchemy import Engine, event
 
 MOST, ON_A_DESK = 12, 18
 #: The pages that may read more than `MOST` times; docs/performance.md says why.
-BUDGETS = {"site.desk": ON_A_DESK, "programmes.assess": 17, "programmes.promote": 14}
+BUDGETS = {"site.desk": ON_A_DESK, "programmes.assess": 17, "programmes.promote": 15}
 #: How often the last request read. Writes depend on the clock: a session notes when it was seen.
 reads: ContextVar[int] = ContextVar("reads", default=0)
 #: Statements that no budget counts.

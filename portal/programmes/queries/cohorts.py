@@ -130,7 +130,9 @@ def waiting_applications(cohort: Cohort, *, actor: Actor) -> Sequence[ResultRow]
 def participation(id: UUID, *, actor: Actor) -> Participation:
     """Return how a company takes part, with its cohort. Raises Missing otherwise."""
     statement = Participation.visible_to(actor).where(Participation.id == id)
-    return require_found(db.session.scalar(statement.options(*with_cohort_and_company())))
+    offers = joinedload(Participation.application).joinedload(Application.offers)
+    whole = statement.options(*with_cohort_and_company(), offers.joinedload(Offer.agreement))
+    return require_found(db.session.scalars(whole).unique().one_or_none())
 
 
 def places_of(organisation: Organisation, *, actor: Actor) -> Sequence[ResultRow]:

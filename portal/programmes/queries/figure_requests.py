@@ -66,12 +66,13 @@ Plans = Mapping[UUID, Sequence[PlannedFigure]]
 
 
 def with_company() -> Sequence[ORMOption]:
-    """Return how a request is loaded with its company, and why it is asked."""
+    """Return how a request is loaded with its company, and why and for what it is asked."""
     place = joinedload(FigureRequest.participation)
     application = joinedload(FigureRequest.application)
     return (
         joinedload(FigureRequest.organisation),
         joinedload(FigureRequest.contact),
+        joinedload(FigureRequest.figures),
         place.joinedload(Participation.cohort).joinedload(Cohort.manager),
         application.joinedload(Application.call),
     )
@@ -82,7 +83,7 @@ def figure_request(id: UUID, *, actor: Actor) -> FigureRequest:
     statement = FigureRequest.visible_to(actor).where(
         FigureRequest.id == id, ~FigureRequest.application.has(is_forgotten())
     )
-    return require_found(db.session.scalar(statement.options(*with_company())))
+    return require_found(db.session.scalars(statement.options(*with_company())).unique().first())
 
 
 def source_of_answer(request: FigureRequest) -> str:
@@ -117,7 +118,7 @@ def request_to_move(id: UUID, move: str, *, actor: Actor) -> RequestMove:
 def any_request(id: UUID) -> FigureRequest:
     """Return a request for figures without a check of visibility: for jobs and signed links."""
     statement = select(FigureRequest).where(FigureRequest.id == id)
-    return require_found(db.session.scalar(statement.options(*with_company())))
+    return require_found(db.session.scalars(statement.options(*with_company())).unique().first())
 
 
 def link_purposes(request: FigureRequest) -> Iterator[str]:
@@ -170,19 +171,22 @@ def is_blocked_address(address: str) -> bool:
     return bool(db.session.scalar(select(blocked)))
 
 
-def valid_purposes(request: FigureRequest) -> Iterator[str]:
-    """Yield the signing purposes of the links that work now; a blocked person's does not."""
-    of_contact, *of_colleagues = link_purposes(request)
+def is_working_link(token: str, request: FigureRequest) -> bool:
+    """Tell whether a link works now: while its holder is not blocked, and still is asked."""
     contact, company_id, now = request.contact, request.organisation_id, request_time()
-    if contact is None or (
-        contact.state is PersonState.ACTIVE and is_affiliated(contact.id, company_id, now=now)
-    ):
-        yield of_contact
-    for address, purpose in zip(request.contact_email.split(), of_colleagues, strict=True):
-        if not is_blocked_address(address):
-            yield purpose
-    for person in people_who_bind(company_id, now=now):
-        yield representative_purpose(person)
+    if tokens.is_signed(token, purpose=next(link_purposes(request))):
+        return contact is None or (
+            contact.state is PersonState.ACTIVE and is_affiliated(contact.id, company_id, now=now)
+        )
+    if colleagues := holders_of(token, request):
+        return not is_blocked_address(colleagues[0])
+    return any(tokens.is_signed(token, purpose=each) for each in personal_purposes(company_id))
+
+
+def personal_purposes(company_id: UUID) -> Iterator[str]:
+    """Yield the signing purposes of the links of a company's representatives and other people."""
+    now = request_time()
+    yield from map(representative_purpose, people_who_bind(company_id, now=now))
     yield from (own_purpose(each.id) for each in people_of(company_id, now=now))
 
 
@@ -197,7 +201,7 @@ def request_by_link(token: str, *, actor: Actor | None) -> FigureRequest:
     request = any_request(UUID(key))
     if actor and actor.belongs_to(request.organisation_id):
         return request
-    if not any(tokens.is_signed(token, purpose=each) for each in valid_purposes(request)):
+    if not is_working_link(token, request):
         raise PassedOn(request.contact) if was_of_colleague(token, request) else Missing
     return request
 

@@ -31,7 +31,6 @@ from portal.models import (
     AnySelect,
     Cohort,
     MentorSession,
-    Offer,
     OfferState,
     Organisation,
     Participation,
@@ -361,14 +360,8 @@ def agreed_lines(place: Participation) -> Sequence[SupportLine]:
 
 def accepted_agreement(place: Participation) -> Agreement | None:
     """Return what a company signed that came by an application."""
-    if place.application_id is None:
-        return None
-    statement = select(Agreement).join(Offer, Offer.agreement_id == Agreement.id)
-    return db.session.scalar(
-        statement.where(
-            Offer.application_id == place.application_id, Offer.state == OfferState.ACCEPTED
-        )
-    )
+    offers = place.application.offers if place.application else ()
+    return next((each.agreement for each in offers if each.state is OfferState.ACCEPTED), None)
 
 
 def has_archived_basis(agreement: Agreement) -> bool:

@@ -175,7 +175,8 @@ def answers_context(application: Application) -> dict[str, object]:
 
 def sent_context(application: Application) -> dict[str, object]:
     """Return what was sent and, for the applicant's own people, how to correct it."""
-    if not policy.edits_application(current_actor(), application):
+    is_undecided = application.state in answer_rules.CORRECTED
+    if not (is_undecided and policy.edits_application(current_actor(), application)):
         return answers_context(application)
     questionnaire = answer_queries.questionnaire_of(application)
     closed = answer_rules.not_answerable(application, now=request_time())

@@ -284,3 +284,13 @@ def test_small_aid_stays_proposed_beside_a_basis_with_a_higher_ceiling(browser, 
     browser.sign_in(make.colleague(company, "administrator"))
     form = browser.get("aid.declare", slug=company.slug).select_one("main form")
     assert data_to_submit(form)["scheme"] in ("de_minimis", ["de_minimis"])
+
+
+def test_the_form_of_a_grant_reads_no_more_with_more_legal_bases(browser, make, company, staff):
+    make.AidHistory(organisation_id=company.id)
+    browser.sign_in(staff)
+    browser.get("aid.grant", slug=company.slug)
+    with_one = browser.reads
+    make.AidScheme.create_batch(5, name_en="Fisheries", ceiling=30_000_00)
+    assert browser.get("aid.grant", slug=company.slug).text.count("NOK 345,000") == 5
+    assert browser.reads == with_one

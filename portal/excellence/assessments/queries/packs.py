@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import Select, exists, select
 from sqlalchemy.orm import contains_eager, joinedload
 
 from portal.core.errors import Missing, Refused, require_found
@@ -115,25 +115,30 @@ def scores_of_experts(assessment: Assessment, *, now: datetime) -> Sequence[Expe
     """Return what all experts said, for the office: nothing before the visit is over."""
     if assessment.visit_ends_at is None or assessment.visit_ends_at > now:
         return ()
+    return db.session.scalars(select_scores(assessment)).all()
+
+
+def select_scores(assessment: Assessment) -> Select[ExpertScore]:
+    """Select what all experts said, in the order of the indicators."""
     query = select(ExpertScore).join(ExpertScore.expert).join(ExpertScore.indicator)
     whole = query.where(AssessmentExpert.assessment_id == assessment.id).options(
         joinedload(ExpertScore.expert).joinedload(AssessmentExpert.person),
         contains_eager(ExpertScore.indicator),
     )
-    return db.session.scalars(whole.order_by(Indicator.position, ExpertScore.id)).all()
+    return whole.order_by(Indicator.position, ExpertScore.id)
 
 
 def scores_when_given_up(assessment: Assessment) -> Sequence[ExpertScore]:
     """Return the experts' scores of an assessment that was given up after its visit had ended."""
-    if assessment.state is not AssessmentState.GIVEN_UP:
+    if assessment.state is not AssessmentState.GIVEN_UP or assessment.visit_ends_at is None:
         return ()
-    query = select(AuditEvent.at).where(
+    after_visit = exists().where(
         AuditEvent.subject_type == assessment.__tablename__,
         AuditEvent.subject_id == assessment.id,
         AuditEvent.action == AssessmentAction.GIVEN_UP.value,
+        AuditEvent.at >= assessment.visit_ends_at,
     )
-    given_up_at = db.session.scalar(query.limit(1))
-    return scores_of_experts(assessment, now=given_up_at) if given_up_at else ()
+    return db.session.scalars(select_scores(assessment).where(after_visit)).all()
 
 
 def expert_questions(assessment: Assessment, *about: UUID) -> Sequence[ExpertQuestion]:

@@ -104,3 +104,12 @@ def test_a_copy_does_not_tell_who_left_what_became_of_a_request(
     browser.fill("programmes.enter_figures", told, id=figure_request.id)
     [after] = in_copy(app, founder, "figure_requests")
     assert after == before | {"state": None, "contact_email": None}
+
+
+def test_a_link_is_checked_as_quickly_however_many_colleagues_have_one(browser, session, link):
+    reads = set()
+    for name in ("per", "kari", "ola"):
+        browser.fill("figures.hand_over", {"email": f"{name}@fjordlyd.example"}, token=link)
+        browser.get("figures.answer", token=newest_link(session))
+        reads.add(browser.reads)
+    assert len(reads) == 1
