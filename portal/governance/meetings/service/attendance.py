@@ -158,11 +158,11 @@ def step_out(
 
     They say so themselves, or whoever leads the body does. A further reason joins the first.
     """
-    may = policy.attends_item if person_id == actor.id else policy.prepares_item
-    if not may(actor, item):
+    is_own = person_id == actor.id and policy.attends_item(actor, item)
+    if not (is_own or policy.prepares_item(actor, item)):
         raise NotAllowed
     lock_for_recusals(item.meeting)
-    if person_id != actor.id and not takes_part(person_id, item.meeting, now=now):
+    if not is_own and not takes_part(person_id, item.meeting, now=now):
         raise Mistake("person_id", NO_SEAT)
     row = has_stepped_out(item.id, person_id)
     if row is None:

@@ -2,7 +2,7 @@
 
 from sqlalchemy import select
 
-from portal.models import AgendaItem, BodySeat
+from portal.models import AgendaItem, BodySeat, StaffRole
 from tests.factories.base import days
 
 
@@ -18,6 +18,20 @@ def test_an_interest_is_declared_by_who_has_a_seat_today(
     assert "I have an interest" in browser.get("governance.meeting", id=past_meeting.id).text
     browser.fill("governance.step_out", {"reason": "My bank"}, id=past_meeting.items[0].id)
     assert "Secret terms" not in browser.get("governance.meeting", id=past_meeting.id).text
+
+
+def test_staff_who_had_a_seat_at_a_meeting_can_name_themselves_as_stepping_out(
+    browser, session, make, past_meeting, per
+):
+    seat = session.scalars(select(BodySeat).filter_by(person_id=per.id)).one()
+    seat.ends_at, seat.reason = days(-0.5), "Left"
+    make.StaffGrant(person=per, role=StaffRole.MEMBERSHIP)
+    browser.sign_in(per)
+    own = {"person_id": str(per.id), "reason": "My bank"}
+    browser.fill("governance.step_out", own, id=past_meeting.items[0].id)
+    page = browser.get("governance.meeting", id=past_meeting.id)
+    assert "You stepped out." in page.text
+    assert "Secret terms" not in page.text
 
 
 def test_only_an_item_that_was_added_afterwards_can_be_changed(
