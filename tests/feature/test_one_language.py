@@ -85,3 +85,19 @@ def test_the_timeline_says_what_was_waived_in_its_readers_language(browser, make
     page = browser.get("programmes.participation", id=place.id)
     assert "Senere." in page.select_one(".timeline").text
     assert "A milestone is planned" not in page.text
+
+
+def test_a_meter_says_a_unit_that_has_one_language_as_plain_text(browser, make):
+    period = make.MembershipPeriod()
+    make.Benefit(tier=period.tier, unit_en="")
+    company = period.membership.organisation
+    browser.sign_in(make.colleague(company, "representative"))
+    page = browser.get("members.membership", slug=company.slug)
+    assert page.select_one(".meter")["aria-label"] == "4 of 4 billetter left"
+
+
+def test_a_body_with_a_name_in_one_language_is_a_plain_choice_among_resolutions(browser, make):
+    make.Resolution(body=make.Body(name_en="", name_nb="Styret"))
+    browser.sign_in(make.staff("administrator"))
+    [_all, board] = browser.get("governance.resolutions").select("#body option")
+    assert board.contents == ["Styret"]
