@@ -18,6 +18,7 @@ from portal.models import (
     ParticipationState,
     SessionState,
 )
+from portal.programmes.queries.figure_requests import link_token
 from tests.factories.base import days
 from tests.factories.members import LONG_AGO
 
@@ -72,6 +73,26 @@ def test_an_application_that_is_in_no_stage(make, refusal):
     assert "is in no stage" in refusal("programmes.agree_on_score", id=application.id)
 
 
+def test_an_application_that_is_being_decided_is_not_reopened_or_given_time(browser, make):
+    application = make.ApplicationDecision(application__call__closes_at=days(-1)).application
+    browser.sign_in(make.staff("administrator"))
+    for endpoint, why in (
+        ("reopen", "A decision is prepared."),
+        ("extend", "would change nothing"),
+    ):
+        page = browser.get(f"programmes.{endpoint}", id=application.id)
+        assert why in page.text
+        assert not page.select("main form")
+
+
+def test_a_membership_under_notice_is_not_offered_to_be_renewed(browser, make):
+    company = make.Membership(ends_on=days(30).date(), end_reason="resigned").organisation
+    browser.sign_in(make.colleague(company, "representative"))
+    page = browser.get("members.ask_about_membership", slug=company.slug)
+    assert "Take the notice back first." in page.text
+    assert not page.select("main form")
+
+
 def test_a_call_that_is_cancelled(make, refusal):
     call = make.Call(state=CallState.CANCELLED)
     assert "is not edited any more" in refusal("programmes.edit_call", id=call.id)
@@ -109,8 +130,32 @@ def test_a_company_that_has_left(make, refusal):
     assert "not in the cohort" in refusal("programmes.plan_milestone", id=place.id)
     assert "not in the cohort" in refusal("programmes.edit_milestone", id=milestone.id)
     assert "not in the cohort" in refusal("programmes.name_responsible", id=place.id)
+    assert "not in the cohort" in refusal("mentors.match", id=place.id)
+    owed = make.StartRequirement(programme_id=place.cohort.programme_id).id
+    assert "not in the" in refusal("programmes.settle_start", id=place.id, requirement_id=owed)
     for endpoint in ("finish_participation", "leave_cohort", "end_participation"):
         assert "This cannot be done now." in refusal(f"programmes.{endpoint}", id=place.id)
+
+
+def test_of_a_company_that_has_left_only_what_it_handed_in_is_judged_or_dropped(browser, make):
+    place = make.Participation(state=ParticipationState.LEFT_EARLY, left_on=days(0).date())
+    planned = make.Milestone(participation=place)
+    handed_in = make.Milestone(participation=place, state=MilestoneState.SUBMITTED)
+    browser.sign_in(make.staff("administrator"))
+    for endpoint in ("programmes.hand_in", "programmes.drop_milestone"):
+        assert not browser.get(endpoint, id=planned.id).select("main form")
+    for endpoint in ("programmes.judge_milestone", "programmes.drop_milestone"):
+        assert browser.get(endpoint, id=handed_in.id).select("main form")
+
+
+def test_what_is_scored_in_a_call_that_is_over_has_no_buttons_to_move_it(browser, make):
+    stage = make.RubricCriterion().stage
+    make.RubricCriterion(stage=stage)
+    browser.sign_in(make.staff("administrator"))
+    moves = "form[action$='/up'], form[action$='/down']"
+    assert len(browser.get("programmes.rubric", id=stage.id).select(moves)) == 2
+    stage.call.state = CallState.CANCELLED
+    assert not browser.get("programmes.rubric", id=stage.id).select(moves)
 
 
 def test_a_milestone_that_is_dropped(make, refusal):
@@ -125,6 +170,39 @@ def test_figures_that_nobody_has_told(make, refusal):
 def test_figures_that_are_not_needed(make, refusal):
     waived = make.FigureRequest(state=FigureRequestState.WAIVED)
     assert "This cannot be done now." in refusal("programmes.waive_figures", id=waived.id)
+
+
+def test_figures_that_are_not_asked_any_more_are_not_passed_on(app, make, refusal):
+    with app.app_context():
+        token = link_token(make.FigureRequest(state=FigureRequestState.WAIVED))
+    assert "are in already" in refusal("figures.hand_over", token=token)
+
+
+def test_a_mentor_who_has_stopped(make, refusal):
+    mentor = make.Mentor(ended_on=days(-1).date())
+    for endpoint in ("mentors.edit", "mentors.away", "mentors.open_hours"):
+        assert "is no mentor any more" in refusal(endpoint, id=mentor.id)
+
+
+def test_a_mentor_who_has_stopped_finds_the_way_back_from_their_hours(browser, make):
+    mentor = make.Mentor(ended_on=days(-1).date())
+    browser.sign_in(mentor.person)
+    page = browser.get("mentors.open_hours", id=mentor.id)
+    browser.open("GET", page.main.find("a", string="Back")["href"])
+
+
+def test_a_time_of_a_mentor_who_has_stopped_leads_to_the_others(browser, make):
+    time = make.MentorSession(booked=True, mentor__ended_on=days(-1).date())
+    browser.sign_in(make.colleague(time.participation.organisation, "administrator"))
+    page = browser.get("mentors.book", id=time.id)
+    assert "is no mentor any more." in page.text
+    assert {link["href"] for link in page.select("main a")} == {browser.address("mentors.index")}
+
+
+def test_a_time_with_a_mentor_that_has_begun(browser, make, refusal):
+    time = make.MentorSession(booked=True, starts_at=days(-1), created_at=days(-9))
+    browser.sign_in(time.mentor.person)
+    assert "has already started" in refusal("mentors.cancel", id=time.id)
 
 
 def test_a_mentoring_that_has_ended(browser, make, refusal):
@@ -169,6 +247,23 @@ def test_a_visit_that_is_over_takes_no_more_experts(make, refusal):
     assert "The visit is over." in refusal("assessments.invite_expert", id=assessment.id)
 
 
+def test_a_body_that_is_dissolved(browser, make, refusal):
+    seat = make.BodySeat()
+    browser.send("governance.dissolve_body", slug=seat.body.slug)
+    browser.get("site.desk")  # shows the message
+    why = "“The board” was dissolved."
+    for page in ("edit_body", "appoint", "write_to_body", "plan_meeting", "propose_in_writing"):
+        assert why in refusal(f"governance.{page}", slug=seat.body.slug)
+    assert why in refusal("governance.hand_on_seat", id=seat.id)
+
+
+def test_a_seat_that_was_ended_is_not_handed_on_but_one_that_ran_out_is(browser, make, refusal):
+    ended = make.BodySeat(ends_at=days(-1), reason="Left")
+    assert "has ended already" in refusal("governance.hand_on_seat", id=ended.id)
+    ran_out = make.BodySeat(ends_at=days(-1))
+    assert browser.get("governance.hand_on_seat", id=ran_out.id).select("[name=email]")
+
+
 def test_a_strategy_that_is_adopted(make, refusal):
     action = make.StrategyAction()
     aim, strategy = action.aim, action.aim.strategy
@@ -177,6 +272,11 @@ def test_a_strategy_that_is_adopted(make, refusal):
         ("add_strategy_action", aim), ("edit_strategy_action", action),
     ):  # fmt: skip
         assert "This version is adopted" in refusal(f"governance.{endpoint}", id=subject.id)
+
+
+def test_a_strategy_that_is_a_draft_takes_no_review(make, refusal):
+    draft = make.Strategy(state="draft", resolution=None)
+    assert "No body adopted this version." in refusal("governance.write_review", id=draft.id)
 
 
 def test_a_consultation_that_is_published(make, refusal):

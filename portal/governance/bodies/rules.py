@@ -20,6 +20,7 @@ BACKWARDS = Sentence(N_("The last day must come after the first."))
 SITS_ALREADY = N_("%(name)s has a seat here in that time already.")
 ONE_AT_A_TIME = N_("%(name)s is %(role)s in that time. End that seat first, or hand it on.")
 FULL = N_("Every seat with a vote is taken (%(size)s). Make the body larger, or end one first.")
+SEAT_OVER = Sentence(N_("This seat has ended already."))
 WAS_DISSOLVED = N_("“%(body)s” was dissolved.")
 COMPUTED = Sentence(
     N_("Whoever represents a member sits in the assembly. Here you choose who leads it.")
@@ -150,6 +151,12 @@ def why_gone(body: Body | None) -> Sentence | None:
     if body is None or body.dissolved_on is None:
         return None
     return Sentence(WAS_DISSOLVED, {"body": Bilingual.of(body, "name")})
+
+
+def why_decided(seat: BodySeat, *, now: datetime) -> Sentence | None:
+    """Say that a seat was ended or handed on, if so. One whose term ran out waits for that."""
+    is_decided = seat.reason and not seat.awaits_successor
+    return SEAT_OVER if is_decided and is_past(seat, now=max(now, seat.starts_at)) else None
 
 
 def first_terms(seats: Iterable[BodySeat]) -> Sequence[BodySeat]:

@@ -7,7 +7,7 @@ from datetime import UTC, date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from portal.core.wording import N_, Sentence
-from portal.models import MentorSession, SessionState, SessionWord
+from portal.models import Mentor, MentorSession, SessionState, SessionWord
 
 #: So many office hours are opened at once, and so far ahead.
 MOST_AT_ONCE = 200
@@ -16,6 +16,7 @@ WEEK = timedelta(days=7)
 #: After this, staff do without the answer of one side or both: they may be gone.
 TIME_TO_ANSWER = timedelta(days=60)
 
+NO_MENTOR = Sentence(N_("This person is no mentor any more. Invite them again first."))
 BEGUN = Sentence(N_("This session has already started. Say how it went instead."))
 NOT_YET = Sentence(N_("Say what became of it once it has begun."))
 BOTH_CONFIRMED = Sentence(N_("Both sides have confirmed this already."))
@@ -65,6 +66,11 @@ def overlaps(starts_at: datetime, minutes: int, *, taken: Iterable[MentorSession
     """Tell whether a time overlaps one of the sessions. One may begin when another ends."""
     ends_at = starts_at + timedelta(minutes=minutes)
     return any(each.starts_at < ends_at and starts_at < each.ends_at for each in taken)
+
+
+def no_mentor(mentor: Mentor) -> Sentence | None:
+    """Say that somebody is no mentor any more, if so."""
+    return NO_MENTOR if mentor.ended_on else None
 
 
 def already_begun(session: MentorSession, *, now: datetime) -> Sentence | None:

@@ -34,8 +34,10 @@ from portal.programmes.rules.mentor_sessions import (
     MOST_AT_ONCE,
     OfficeHours,
     already_begun,
+    no_mentor,
     not_reported_by_both,
     overlaps,
+    relied_on,
 )
 from portal.programmes.service.locks import require_in_cohort
 from portal.programmes.service.permissions import require_permission
@@ -56,7 +58,6 @@ AWAY = Sentence(N_("The mentor is away that day. Choose another."))
 TOO_LATE = Sentence(N_("Only times of the last two months can be added."))
 ENDED = Sentence(N_("This mentor does not follow the company any more."))
 AFTER_END = N_("The mentoring ended on %(day)s. Only a time that was held by then can be added.")
-OVER = Sentence(N_("This person is no mentor any more. Invite them again first."))
 #: How long afterwards an unplanned session can be entered.
 LATE = timedelta(days=60)
 
@@ -104,8 +105,8 @@ def open_hours(
 def require_present(mentor: Mentor) -> None:
     """Lock a mentor, and refuse one who has ended."""
     lock(mentor)
-    if mentor.ended_on is not None:
-        raise Refused(OVER)
+    if reason := no_mentor(mentor):
+        raise Refused(reason)
 
 
 def local_day(moment: datetime) -> date:
@@ -304,6 +305,15 @@ def can_call_off(session: MentorSession, *, actor: Actor, now: datetime) -> bool
     """Tell whether somebody may cancel a time booked in advance that neither side has reported."""
     is_overdue = already_begun(session, now=now) and not not_reported_by_both(session, now=now)
     return bool(is_overdue) and MENTOR_SESSION.offers("call_off", session, actor=actor)
+
+
+def why_not_cancelled(session: MentorSession, *, actor: Actor, now: datetime) -> Sentence | None:
+    """Say why somebody cannot cancel a time or take it back, if so."""
+    if can_call_off(session, actor=actor, now=now):
+        return None
+    ending = cancelling_move(session)
+    forbids = already_begun if ending == "cancel" else relied_on
+    return MENTOR_SESSION.why_closed(ending, session, actor=actor) or forbids(session, now=now)
 
 
 def cancelling_move(session: MentorSession) -> str:

@@ -10,7 +10,7 @@ from portal.programmes.forms.applications import DropForm
 from portal.programmes.forms.reopenings import ReopenForm
 from portal.programmes.queries import answers as queries
 from portal.programmes.queries.answers import Questionnaire
-from portal.programmes.queries.applications import application_with_call
+from portal.programmes.queries.applications import application_with_call, application_with_history
 from portal.programmes.queries.revisions import SentApplication, compare_revisions, sent_application
 from portal.programmes.rules.reopenings import not_reopenable
 from portal.programmes.service import corrections as service, reopenings
@@ -50,7 +50,7 @@ def versions(sent: SentApplication) -> ResponseReturnValue:
 
 
 @bp.route("/manage/applications/<uuid:id>/reopen", methods=["GET", "POST"])
-@allows(policy.assesses_application, on=application_with_call, form=ReopenForm)
+@allows(policy.assesses_application, on=application_with_history, form=ReopenForm)
 def reopen(application: Application, form: ReopenForm) -> ResponseReturnValue:
     """Have an applicant correct some pages of what was sent."""
     if form.accepted and form.until.data:
@@ -67,7 +67,8 @@ def reopen(application: Application, form: ReopenForm) -> ResponseReturnValue:
         message = _("These pages are open again, and we wrote to the applicant.")
         flash_applicant_told(application, message)
         return redirect(url_for(".assess", id=application.id))
-    closed = not_reopenable(application, decided=False, now=request_time())
+    decided = application.pending_decision is not None
+    closed = not_reopenable(application, decided=decided, now=request_time())
     return form.page("programmes/corrections/reopen.html", application=application, closed=closed)
 
 

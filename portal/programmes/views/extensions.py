@@ -70,7 +70,7 @@ def extend(application: Application, form: ExtensionForm) -> ResponseReturnValue
     return form.page(
         "programmes/corrections/extend.html",
         application=application,
-        closed=rules.not_extendable(call, None),
+        closed=rules.not_extendable(call, live_application(call, application.organisation_id)),
     )
 
 

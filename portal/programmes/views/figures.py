@@ -84,10 +84,9 @@ def hand_over(figure_request: FigureRequest, form: HandOverForm) -> ResponseRetu
     """Let a colleague tell the figures: they get the link."""
     token = (request.view_args or {})["token"]
     if not form.accepted:
-        page = form.page(
-            "programmes/figures/hand_over.html", figure_request=figure_request, token=token
-        )
-        return for_one_reader(page)
+        closed = figure_requests.ANSWERED if is_answered(figure_request) else None
+        around = {"figure_request": figure_request, "token": token, "closed": closed}
+        return for_one_reader(form.page("programmes/figures/hand_over.html", **around))
     address, key = form.email.data or "", form.key.data
     keep = queries.holders_of(token, figure_request) if form.replaces.data else None
     figure_requests.hand_over(figure_request, address, keep=keep, key=key, now=request_time())

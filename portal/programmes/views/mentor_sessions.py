@@ -36,7 +36,8 @@ from portal.web.access import allows, current_actor, request_time, sees
 def open_hours(mentor: Mentor, form: OpenHoursForm) -> ResponseReturnValue:
     """Open office hours: several times at once."""
     if not form.accepted:
-        return form.page("programmes/mentors/open_hours.html", mentor=mentor)
+        closed = rules.no_mentor(mentor)
+        return form.page("programmes/mentors/open_hours.html", mentor=mentor, closed=closed)
     actor, place = current_actor(), form.place.data or ""
     opened, left_out = service.open_hours(
         mentor, form.hours(), place=place, actor=actor, now=request_time()
@@ -144,8 +145,7 @@ def move(session: MentorSession, form: MoveSessionForm) -> ResponseReturnValue:
 def cancel(session: MentorSession, form: CancelSessionForm) -> ResponseReturnValue:
     """Cancel a time that is booked."""
     if not form.accepted:
-        ending = service.cancelling_move(session)
-        closed = MENTOR_SESSION.why_closed(ending, session, actor=current_actor())
+        closed = service.why_not_cancelled(session, actor=current_actor(), now=request_time())
         return form.page("programmes/mentors/cancel.html", session=session, closed=closed)
     actor, reason, reopen = current_actor(), form.reason.data or "", form.reopens(session)
     service.cancel_session(session, reason=reason, reopen=reopen, actor=actor, now=request_time())

@@ -10,6 +10,7 @@ from portal.programmes.forms.mentor_sessions import PlanSessionForm
 from portal.programmes.forms.mentors import ChangeTermsForm, MatchForm
 from portal.programmes.queries import mentor_sessions as session_queries, mentorings as queries
 from portal.programmes.queries.cohorts import participation as find_participation
+from portal.programmes.rules.cohorts import not_in_cohort
 from portal.programmes.service import mentor_sessions, mentorings
 from portal.programmes.views.flashes import flash_both_told, flash_told_of_session
 from portal.programmes.views.mentors import bp
@@ -21,7 +22,8 @@ from portal.web.access import allows, current_actor, request_time, sees
 def match(participation: Participation, form: MatchForm) -> ResponseReturnValue:
     """Propose three mentors for a company, and give it the one that is chosen."""
     if not form.accepted or form.chosen_id is None:
-        return form.page("programmes/mentors/match.html", participation=participation)
+        page, closed = "programmes/mentors/match.html", not_in_cohort(participation)
+        return form.page(page, participation=participation, closed=closed)
     actor, now = current_actor(), request_time()
     mentoring = mentorings.begin_mentoring(
         participation, form.chosen_id, form.terms(), actor=actor, now=now

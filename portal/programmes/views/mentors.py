@@ -21,6 +21,7 @@ from portal.programmes.queries import (
 )
 from portal.programmes.queries.desk import own_participations
 from portal.programmes.queries.mentor_people import not_told_of_absence, not_told_of_return
+from portal.programmes.rules.mentor_sessions import no_mentor
 from portal.programmes.service import mentors as service
 from portal.programmes.views.flashes import warn_of_companies_without_reader
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
@@ -148,7 +149,7 @@ def decline(mentor: Mentor) -> ResponseReturnValue:
 def edit(mentor: Mentor, form: EditProfileForm) -> ResponseReturnValue:
     """Change what a mentor offers."""
     if not form.accepted:
-        return form.page("programmes/mentors/edit.html", mentor=mentor)
+        return form.page("programmes/mentors/edit.html", mentor=mentor, closed=no_mentor(mentor))
     version, actor = form.edited_version.data, current_actor()
     service.edit_profile(mentor, form.profile(), version=version, actor=actor, now=request_time())
     flash(_("Saved."), "good")
@@ -160,7 +161,7 @@ def edit(mentor: Mentor, form: EditProfileForm) -> ResponseReturnValue:
 def away(mentor: Mentor, form: AwayForm) -> ResponseReturnValue:
     """Say when a mentor is away, or that they are back."""
     if not form.accepted:
-        return form.page("programmes/mentors/away.html", mentor=mentor)
+        return form.page("programmes/mentors/away.html", mentor=mentor, closed=no_mentor(mentor))
     absence, version, now = form.absence(), form.edited_version.data, request_time()
     first, last = absence.first, absence.last
     unreached = (

@@ -44,21 +44,26 @@ def milestone(milestone: Milestone) -> ResponseReturnValue:
     """Show a milestone: what it means, how far it is, what happened, what can be done."""
     actor, mark = current_actor(), request.args.get("mark")
     present = not cohort_rules.not_in_cohort(milestone.participation)
-    moves = {move.name for move in MILESTONE.open_to(milestone, actor=actor)}
-    if cohort_rules.not_overdue(milestone, now=request_time()):
-        moves.discard("miss")
-    if not present:
-        moves &= cohort_rules.VERDICTS if "achieve" in moves else set()
     return render_template(
         "programmes/cohorts/milestone.html",
         milestone=milestone,
-        moves=moves,
+        moves=open_moves(milestone),
         editable=present and not cohort_rules.not_editable(milestone),
         works_towards=policy.works_on_milestone(actor, milestone),
         timeline=audit.timeline(
             milestone, mark, internal=policy.judges_milestone(actor, milestone)
         ),
     )
+
+
+def open_moves(milestone: Milestone) -> set[str]:
+    """Name what can be done with a milestone; of a company that has left, verdicts alone."""
+    moves = {move.name for move in MILESTONE.open_to(milestone, actor=current_actor())}
+    if cohort_rules.not_overdue(milestone, now=request_time()):
+        moves.discard("miss")
+    if cohort_rules.not_in_cohort(milestone.participation):
+        moves &= cohort_rules.VERDICTS if "achieve" in moves else set()
+    return moves
 
 
 def redirect_to_milestone(milestone: Milestone) -> ResponseReturnValue:
@@ -121,7 +126,7 @@ def hand_in(milestone: Milestone, form: HandInForm) -> ResponseReturnValue:
         flash(_("Handed in. The programme team reads it and answers you."))
         return redirect_to_milestone(milestone)
     form.seen.current = service.fingerprint(milestone)
-    may = MILESTONE.offers("submit", milestone, actor=current_actor())
+    may = "submit" in open_moves(milestone)
     return form.page("programmes/cohorts/hand_in.html", milestone=milestone, may=may)
 
 
@@ -139,7 +144,7 @@ def judge_milestone(milestone: Milestone, form: JudgeForm) -> ResponseReturnValu
         flash_read_by(readers, _("Saved, and the company is told."))
         return redirect_to_milestone(milestone)
     form.seen.current = service.evidence_fingerprint(milestone)
-    may = MILESTONE.offers("achieve", milestone, actor=current_actor())
+    may = "achieve" in open_moves(milestone)
     return form.page("programmes/cohorts/judge.html", milestone=milestone, may=may)
 
 
@@ -156,5 +161,5 @@ def drop_milestone(milestone: Milestone, form: DropForm) -> ResponseReturnValue:
         flash(_("The milestone is dropped."))
         return redirect_to_milestone(milestone)
     form.seen.current = service.progress_fingerprint(milestone)
-    may = MILESTONE.offers("drop", milestone, actor=current_actor())
+    may = "drop" in open_moves(milestone)
     return form.page("programmes/cohorts/drop.html", milestone=milestone, may=may)

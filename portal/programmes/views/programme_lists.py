@@ -18,6 +18,7 @@ from portal.programmes.queries import (
     start_requirements as start_queries,
 )
 from portal.programmes.queries.start_requirements import StartItem
+from portal.programmes.rules.cohorts import not_in_cohort
 from portal.programmes.service import (
     milestone_templates as template_service,
     start_requirements as start_service,
@@ -121,7 +122,8 @@ def remove_start_requirement(requirement: StartRequirement) -> ResponseReturnVal
 def settle_start(item: StartItem, form: StartItemForm) -> ResponseReturnValue:
     """Tick what a company owes before it begins, or waive it with a reason."""
     if not form.accepted:
-        return form.page("programmes/start/settle.html", item=item)
+        closed = not_in_cohort(item.participation)
+        return form.page("programmes/start/settle.html", item=item, closed=closed)
     answer, why = form.answer.data, form.waived_because.data or ""
     start_service.mark_requirement(
         item,

@@ -83,10 +83,9 @@ def lower_stage(stage: CallStage) -> ResponseReturnValue:
 def rubric(stage: CallStage, form: NewRubricForm) -> ResponseReturnValue:
     """Show what is scored in a stage, and add to it."""
     if not form.accepted:
-        locked = rules.not_planned(stage.call) or rules.already_scored(
-            reviews=queries.has_reviews(stage)
-        )
-        return form.page("programmes/stages/rubric.html", stage=stage, locked=locked)
+        over = rules.not_planned(stage.call)
+        locked = over or rules.already_scored(reviews=queries.has_reviews(stage))
+        return form.page("programmes/stages/rubric.html", stage=stage, locked=locked, over=over)
     key, actor = form.key.data, current_actor()
     criteria.add_criterion(stage, form.words(), key=key, actor=actor, now=request_time())
     flash(_("Reviewers score it from 1 to 5."), "good")

@@ -46,7 +46,6 @@ STANDS_IN = N_(
     " seat first."
 )
 TAKEN = N_("So many have a seat with a vote: %(number)s. End some seats first.")
-OVER = Sentence(N_("This one was dissolved."))
 CANCEL_FIRST = N_(
     "“%(title)s” is still to come. Cancel it first, so that everybody who was asked hears of it."
 )
@@ -239,8 +238,8 @@ def update_open_proposals(body: Body) -> Update:
 def require_present(body: Body) -> None:
     """Lock a body; refuse if it is dissolved."""
     db.session.refresh(body, with_for_update=True)
-    if body.dissolved_on is not None:
-        raise Refused(OVER)
+    if reason := rules.why_gone(body):
+        raise Refused(reason)
 
 
 def require_undissolved(body: Body) -> None:

@@ -69,7 +69,6 @@ HAS_THE_ROLE = ("role", "deputy_of_id")
 IS_THE_SAME = (*HAS_THE_ROLE, "organisation_id", "votes")
 ACCEPTED = Sentence(N_("You have accepted these rules."))
 NOT_ASKED = Sentence(N_("Your seat counts without these rules."))
-OVER = Sentence(N_("This seat has ended already."))
 NOT_YET = N_("The seat of %(name)s begins on %(day)s. Choose that day or a later one.")
 CLOSED = Sentence(N_("This account is closed."))
 BEGINS_LATER = N_("The seat counts from %(day)s.")
@@ -271,13 +270,13 @@ def lock_seats(seat: BodySeat) -> None:
 def require_open(seat: BodySeat, *, now: datetime) -> None:
     """Refuse what was asked for if a seat has ended."""
     if is_past(seat, now=max(now, seat.starts_at)):
-        raise Refused(OVER)
+        raise Refused(rules.SEAT_OVER)
 
 
 def require_undecided(seat: BodySeat, *, now: datetime) -> None:
-    """Refuse if somebody ended a seat or handed it on. One whose term ran out waits for that."""
-    if seat.reason:
-        require_open(seat, now=now)
+    """Refuse if somebody ended a seat or handed it on."""
+    if reason := rules.why_decided(seat, now=now):
+        raise Refused(reason)
 
 
 def close_seat(seat: BodySeat, reason: str, *, actor: Actor, now: datetime) -> None:
@@ -326,8 +325,7 @@ def hand_on(
     if organisation_id := organisation.id if organisation else seat.organisation_id:
         require_unmerged(organisation_id)
     lock_seats(seat)
-    if not seat.awaits_successor:
-        require_undecided(seat, now=now)
+    require_undecided(seat, now=now)
     person = invitees.find_or_make(invited, now=now)
     if not policy.gives_seats(actor, seat.body):
         require_own_successor(person, seat, now=now)
@@ -463,7 +461,7 @@ def why_not_there(
 def why_nothing_to_accept(seat: BodySeat, *, now: datetime) -> Sentence | None:
     """Say why the holder of a seat need not accept the rules on competition, if they need not."""
     if is_past(seat, now=max(now, seat.starts_at)):
-        return OVER
+        return rules.SEAT_OVER
     if seat.rules_id:
         return ACCEPTED
     return None if seat.body.rivals else NOT_ASKED

@@ -10,6 +10,7 @@ from portal.governance.bodies.forms import EditBodyForm, LetterForm, NewBodyForm
 from portal.governance.bodies.panels import of_body
 from portal.governance.bodies.queries import bodies as queries
 from portal.governance.bodies.queries.seats import has_people
+from portal.governance.bodies.rules import why_gone
 from portal.governance.bodies.service import bodies as service, letters
 from portal.models import Actor, Body, BodyKind
 from portal.web.access import (
@@ -94,7 +95,7 @@ def people_of_body(body: Body) -> ResponseReturnValue:
 def make_body(form: NewBodyForm) -> ResponseReturnValue:
     """Make a board or a group."""
     if not form.accepted:
-        return form.page("governance/bodies/edit.html", body=None)
+        return form.page("governance/bodies/edit.html", body=None, closed=None)
     key, actor, now = form.key.data, current_actor(), request_time()
     new_body = service.make_body(form.terms(), key=key, actor=actor, now=now)
     if new_body.kind is BodyKind.ASSEMBLY:
@@ -109,7 +110,7 @@ def make_body(form: NewBodyForm) -> ResponseReturnValue:
 def edit_body(body: Body, form: EditBodyForm) -> ResponseReturnValue:
     """Change what a board or a group is."""
     if not form.accepted:
-        return form.page("governance/bodies/edit.html", body=body)
+        return form.page("governance/bodies/edit.html", body=body, closed=why_gone(body))
     version, corrects = form.edited_version.data, form.corrects_quorum.data
     actor, now = current_actor(), request_time()
     service.edit_body(
@@ -133,8 +134,8 @@ def dissolve_body(body: Body) -> ResponseReturnValue:
 def write_to_body(body: Body, form: LetterForm) -> ResponseReturnValue:
     """Write to everybody in a body."""
     if not form.accepted:
-        anybody = has_people(body, now=request_time())
-        return form.page("governance/bodies/write.html", body=body, anybody=anybody)
+        anybody, closed = has_people(body, now=request_time()), why_gone(body)
+        return form.page("governance/bodies/write.html", body=body, anybody=anybody, closed=closed)
     words = (form.subject.data or "", form.text.data or "")
     number = letters.write_to_all(body, *words, actor=current_actor(), now=request_time())
     flash(ngettext("Sent to %(num)s person.", "Sent to %(num)s people.", number), "good")

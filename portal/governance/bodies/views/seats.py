@@ -8,7 +8,7 @@ from portal.governance.blueprint import bp
 from portal.governance.bodies import policy
 from portal.governance.bodies.forms import AppointForm, NextTermForm, RulesForm
 from portal.governance.bodies.queries import bodies, seats
-from portal.governance.bodies.rules import is_past
+from portal.governance.bodies.rules import is_past, why_decided, why_gone
 from portal.governance.bodies.service import seats as service, wrong_terms
 from portal.governance.bodies.service.deputies import continuations
 from portal.governance.bodies.service.successions import require_still_member
@@ -23,7 +23,7 @@ from portal.web.flashes import flash_people_told, warn_if_unconfirmed
 def appoint(body: Body, form: AppointForm) -> ResponseReturnValue:
     """Give somebody a seat."""
     if not form.accepted:
-        return form.page("governance/bodies/appoint.html", body=body)
+        return form.page("governance/bodies/appoint.html", body=body, closed=why_gone(body))
     actor, now = current_actor(), request_time()
     seat = service.appoint_holder(body, form.invitee(), form.terms(), actor=actor, now=now)
     flash_new(seat)
@@ -41,10 +41,7 @@ def hand_on_seat(seat: BodySeat, form: NextTermForm) -> ResponseReturnValue:
     sees_body = policy.gives_seats(actor, seat.body)  # who names a successor of their own may not
     back = url_for(".body", slug=seat.body.slug) if sees_body else url_for("site.desk")
     if not form.accepted:
-        if not sees_body:
-            require_still_member(seat, now=now)
-        empty = sees_body and seat.ends_at is not None and seat.ends_at <= now
-        return form.page("governance/bodies/hand_on.html", seat=seat, back=back, leaves_empty=empty)
+        return hand_on_page(seat, form, sees_body=sees_body, back=back)
     organisation = form.organisation.found if form.organisation else None
     following = service.hand_on(
         seat, form.invitee(), form.days(), organisation=organisation, actor=actor, now=now
@@ -55,6 +52,22 @@ def hand_on_seat(seat: BodySeat, form: NextTermForm) -> ResponseReturnValue:
         flash(translate_sentence(reason), "wait")
     has_left = seat.person_id == actor.id and following.person.id != actor.id
     return redirect(url_for(".bodies") if has_left and not policy.membership_staff(actor) else back)
+
+
+def hand_on_page(
+    seat: BodySeat, form: NextTermForm, *, sees_body: bool, back: str
+) -> ResponseReturnValue:
+    """Ask who gets a seat, or say why nobody can."""
+    now = request_time()
+    if not sees_body:
+        require_still_member(seat, now=now)
+    return form.page(
+        "governance/bodies/hand_on.html",
+        seat=seat,
+        back=back,
+        leaves_empty=sees_body and seat.ends_at is not None and seat.ends_at <= now,
+        closed=why_gone(seat.body) or why_decided(seat, now=now),
+    )
 
 
 def flash_new(seat: BodySeat, *, handed_on: bool = False) -> None:

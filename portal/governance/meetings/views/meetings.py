@@ -5,6 +5,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _, lazy_gettext
 
 from portal.governance.blueprint import bp
+from portal.governance.bodies.rules import why_gone
 from portal.governance.meetings import policy, rules
 from portal.governance.meetings.forms.meetings import (
     CallForm,
@@ -57,7 +58,7 @@ def meetings(body: Body) -> ResponseReturnValue:
 def plan_meeting(body: Body, form: PlanMeetingForm) -> ResponseReturnValue:
     """Plan a meeting. Nobody is written to before it is called."""
     if not form.accepted:
-        return form.page("governance/meetings/plan.html", body=body)
+        return form.page("governance/meetings/plan.html", body=body, closed=why_gone(body))
     key, actor, now = form.key.data, current_actor(), request_time()
     meeting = service.plan_meeting(body, form.facts(), key=key, actor=actor, now=now)
     flash(_("The meeting is planned. Put items on the agenda, and call it."), "good")

@@ -5,6 +5,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.governance.blueprint import bp
+from portal.governance.bodies.rules import why_gone
 from portal.governance.meetings import policy, rules
 from portal.governance.meetings.forms.meetings import CancelForm
 from portal.governance.meetings.forms.replacement import ReplacedForm
@@ -38,8 +39,10 @@ def takes_answers(procedure: WrittenProcedure) -> bool:
 def propose_in_writing(body: Body, form: ProposalForm) -> ResponseReturnValue:
     """Send a proposal to everybody with a vote."""
     if not form.accepted:
-        anybody = queries.has_voters(body, now=request_time())
-        return form.page("governance/written/propose.html", body=body, anybody=anybody)
+        anybody, closed = queries.has_voters(body, now=request_time()), why_gone(body)
+        return form.page(
+            "governance/written/propose.html", body=body, anybody=anybody, closed=closed
+        )
     key, paper, actor = form.key.data, form.paper.upload, current_actor()
     procedure = service.propose_in_writing(
         body, form.to_proposal(), key=key, paper=paper, actor=actor, now=request_time()

@@ -432,13 +432,18 @@ def hand_over(action: StrategyAction, owner_id: UUID, *, actor: Actor, now: date
         notify_owners(action, former_id, actor=actor, now=now)
 
 
+def why_no_review(strategy: Strategy) -> Sentence | None:
+    """Say that a version takes no review, since it never was in force, if so."""
+    return None if strategy.state in queries.ONCE_IN_FORCE else NEVER_IN_FORCE
+
+
 def write_review(
     strategy: Strategy, year: int, *, text_en: str, text_nb: str, actor: Actor, now: datetime
 ) -> StrategyReview:
     """Say what a year brought. It belongs to the version that was in force for that year."""
     lock(strategy)
-    if strategy.state not in queries.ONCE_IN_FORCE:
-        raise Refused(NEVER_IN_FORCE)
+    if reason := why_no_review(strategy):
+        raise Refused(reason)
     require_one_review(year)
     strategy = version_to_review(strategy, year)
     review = StrategyReview(strategy_id=strategy.id, year=year, text_en=text_en, text_nb=text_nb)

@@ -202,8 +202,9 @@ def share_strategy(strategy: Strategy) -> ResponseReturnValue:
 def write_review(strategy: Strategy, form: NewReviewForm) -> ResponseReturnValue:
     """Say what a year brought."""
     if not form.accepted:
-        written = queries.review_of_year(form.year.data)
-        return form.page("governance/strategy/review.html", strategy=strategy, written=written)
+        written, closed = queries.review_of_year(form.year.data), service.why_no_review(strategy)
+        page = "governance/strategy/review.html"
+        return form.page(page, strategy=strategy, written=written, closed=closed)
     texts = {"text_en": form.text_en.data or "", "text_nb": form.text_nb.data or ""}
     actor, now = current_actor(), request_time()
     service.write_review(strategy, form.year.data, **texts, actor=actor, now=now)
@@ -216,7 +217,7 @@ def write_review(strategy: Strategy, form: NewReviewForm) -> ResponseReturnValue
 def edit_review(review: StrategyReview, form: EditReviewForm) -> ResponseReturnValue:
     """Change what was said of a year."""
     if not form.accepted:
-        return form.page("governance/strategy/review.html", strategy=review.strategy)
+        return form.page("governance/strategy/review.html", strategy=review.strategy, closed=None)
     texts = {"text_en": form.text_en.data or "", "text_nb": form.text_nb.data or ""}
     year, version, actor = form.year.data, form.edited_version.data, current_actor()
     service.edit_review(review, year, **texts, version=version, actor=actor, now=request_time())

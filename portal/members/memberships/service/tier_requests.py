@@ -99,9 +99,7 @@ def request_tier(
 
 def require_possible(membership: Membership, request: RequestedTier, *, now: datetime) -> None:
     """Refuse what could not be agreed to."""
-    if membership.ends_on is not None:
-        raise Refused(NOTICE)
-    if reason := why_waiting(membership):
+    if reason := why_no_request(membership):
         raise Refused(reason)
     today, periods = cluster.today(now=now), periods_of(membership)
     if wrong := periods_rules.cannot_request(request.takes, request.tier.id, periods, today=today):
@@ -109,8 +107,10 @@ def require_possible(membership: Membership, request: RequestedTier, *, now: dat
     seats.require_seats_for_people(membership.organisation_id, request.tier)
 
 
-def why_waiting(membership: Membership) -> Sentence | None:
-    """Say that a request, or an application, waits for its answer already."""
+def why_no_request(membership: Membership) -> Sentence | None:
+    """Say why nothing can be asked for: notice is given, or a request or application waits."""
+    if membership.ends_on is not None:
+        return NOTICE
     if tier_requests.has_open_request(membership):
         return ASKED_ALREADY
     application = applications.open_application(membership.organisation)

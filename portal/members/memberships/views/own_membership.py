@@ -202,7 +202,7 @@ def ask_about_membership(membership: Membership, form: AskForm) -> ResponseRetur
         return form.page(
             "members/memberships/ask.html",
             organisation=membership.organisation,
-            waiting=tier_requests_service.why_waiting(membership),
+            closed=tier_requests_service.why_no_request(membership),
         )
     tier_requests_service.request_tier(
         membership, form.requested_tier(), actor=current_actor(), now=request_time()
