@@ -73,24 +73,16 @@ def test_an_application_that_is_in_no_stage(make, refusal):
     assert "is in no stage" in refusal("programmes.agree_on_score", id=application.id)
 
 
-def test_an_application_that_is_being_decided_is_not_reopened_or_given_time(browser, make):
+def test_an_application_that_is_being_decided_is_not_reopened_or_given_time(make, refusal):
     application = make.ApplicationDecision(application__call__closes_at=days(-1)).application
-    browser.sign_in(make.staff("administrator"))
-    for endpoint, why in (
-        ("reopen", "A decision is prepared."),
-        ("extend", "would change nothing"),
-    ):
-        page = browser.get(f"programmes.{endpoint}", id=application.id)
-        assert why in page.text
-        assert not page.select("main form")
+    assert "A decision is prepared." in refusal("programmes.reopen", id=application.id)
+    assert "More time would change nothing." in refusal("programmes.extend", id=application.id)
 
 
-def test_a_membership_under_notice_is_not_offered_to_be_renewed(browser, make):
+def test_a_membership_under_notice_is_not_offered_to_be_renewed(browser, make, refusal):
     company = make.Membership(ends_on=days(30).date(), end_reason="resigned").organisation
     browser.sign_in(make.colleague(company, "representative"))
-    page = browser.get("members.ask_about_membership", slug=company.slug)
-    assert "Take the notice back first." in page.text
-    assert not page.select("main form")
+    assert "Notice was given" in refusal("members.ask_about_membership", slug=company.slug)
 
 
 def test_a_call_that_is_cancelled(make, refusal):
