@@ -9,12 +9,17 @@ from portal.models import (
     FigureRequestState,
     OfferState,
     Outcome,
+    ParticipationState,
 )
 from portal.platform.tokens import sign_id
 from portal.programmes.queries.figure_requests import own_purpose
 from tests.factories.base import days
 from tests.feature.programmes.figures.request_steps import accounts
 from tests.support.statements import MOST
+
+
+def signed():
+    return {"state": OfferState.ACCEPTED, "answered_at": days(-1), "accepted_name": "Kari Nes"}
 
 
 @pytest.fixture
@@ -37,8 +42,7 @@ def last_request(session, make, company):
 
 
 def test_the_place_of_a_new_company_that_applied_and_has_told_its_figures(browser, make, company):
-    signed = {"state": OfferState.ACCEPTED, "answered_at": days(-1), "accepted_name": "Kari Nes"}
-    offer = make.Offer(application__organisation=company, **signed)
+    offer = make.Offer(application__organisation=company, **signed())
     place = make.Participation(
         cohort=offer.cohort, organisation=company, application=offer.application
     )
@@ -46,6 +50,24 @@ def test_the_place_of_a_new_company_that_applied_and_has_told_its_figures(browse
     make.FigureValue(request=make.FigureRequest(participation=place, **answered))
     browser.sign_in(make.staff("programmes"))
     browser.get("programmes.participation", id=place.id)
+    assert browser.reads <= MOST
+
+
+@pytest.mark.parametrize("page", ["grant_hours", "note_desk", "settle_aid"])
+def test_what_a_place_brought_a_company_that_applied_and_left(browser, make, company, page):
+    make.AidScheme(key="advice")
+    part = {"quantity": 5, "worth": 2_300_00, "price": 0, "scheme": "advice"}
+    call, lines = make.Call(), [part | {"kind": kind} for kind in ("hours", "desk")]
+    agreement = make.Agreement(cohort_id=call.cohort_id, support=lines)
+    offer = make.Offer(
+        application__organisation=company, application__call=call, agreement=agreement, **signed()
+    )
+    place = make.Participation(
+        cohort=offer.cohort, organisation=company, application=offer.application,
+        state=ParticipationState.LEFT_EARLY, left_on=days(0).date(),
+    )  # fmt: skip
+    browser.sign_in(make.staff("programmes"))
+    browser.get(f"programmes.{page}", id=place.id)
     assert browser.reads <= MOST
 
 

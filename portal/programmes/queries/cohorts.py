@@ -130,6 +130,12 @@ def waiting_applications(cohort: Cohort, *, actor: Actor) -> Sequence[ResultRow]
 def participation(id: UUID, *, actor: Actor) -> Participation:
     """Return how a company takes part, with its cohort. Raises Missing otherwise."""
     statement = Participation.visible_to(actor).where(Participation.id == id)
+    return require_found(db.session.scalar(statement.options(*with_cohort_and_company())))
+
+
+def participation_to_show(id: UUID, *, actor: Actor) -> Participation:
+    """Return it with what was signed too. Deeds read that themselves, under their locks."""
+    statement = Participation.visible_to(actor).where(Participation.id == id)
     offers = joinedload(Participation.application).joinedload(Application.offers)
     whole = statement.options(*with_cohort_and_company(), offers.joinedload(Offer.agreement))
     return require_found(db.session.scalars(whole).unique().one_or_none())

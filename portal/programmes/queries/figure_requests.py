@@ -66,24 +66,34 @@ Plans = Mapping[UUID, Sequence[PlannedFigure]]
 
 
 def with_company() -> Sequence[ORMOption]:
-    """Return how a request is loaded with its company, and why and for what it is asked."""
+    """Return how a request is loaded with its company, and why it is asked."""
     place = joinedload(FigureRequest.participation)
     application = joinedload(FigureRequest.application)
     return (
         joinedload(FigureRequest.organisation),
         joinedload(FigureRequest.contact),
-        joinedload(FigureRequest.figures),
         place.joinedload(Participation.cohort).joinedload(Cohort.manager),
         application.joinedload(Application.call),
     )
 
 
-def figure_request(id: UUID, *, actor: Actor) -> FigureRequest:
-    """Return a request for figures that this person may see. Raises Missing otherwise."""
-    statement = FigureRequest.visible_to(actor).where(
+def select_request(id: UUID, *, actor: Actor) -> Select[FigureRequest]:
+    """Select a request for figures that this person may see."""
+    return FigureRequest.visible_to(actor).where(
         FigureRequest.id == id, ~FigureRequest.application.has(is_forgotten())
     )
-    return require_found(db.session.scalars(statement.options(*with_company())).unique().first())
+
+
+def figure_request(id: UUID, *, actor: Actor) -> FigureRequest:
+    """Return a request without its values, which deeds read under the lock. Raises Missing."""
+    statement = select_request(id, actor=actor)
+    return require_found(db.session.scalar(statement.options(*with_company())))
+
+
+def load_with_values(statement: Select[FigureRequest]) -> FigureRequest:
+    """Return the request that a statement selects, with what was told. Raises Missing."""
+    whole = statement.options(*with_company(), joinedload(FigureRequest.values))
+    return require_found(db.session.scalars(whole).unique().one_or_none())
 
 
 def source_of_answer(request: FigureRequest) -> str:
@@ -116,9 +126,9 @@ def request_to_move(id: UUID, move: str, *, actor: Actor) -> RequestMove:
 
 
 def any_request(id: UUID) -> FigureRequest:
-    """Return a request for figures without a check of visibility: for jobs and signed links."""
+    """Return a request for figures without a check of visibility: for jobs."""
     statement = select(FigureRequest).where(FigureRequest.id == id)
-    return require_found(db.session.scalars(statement.options(*with_company())).unique().first())
+    return require_found(db.session.scalar(statement.options(*with_company())))
 
 
 def link_purposes(request: FigureRequest) -> Iterator[str]:
@@ -198,7 +208,7 @@ def request_by_link(token: str, *, actor: Actor | None) -> FigureRequest:
     key = token.partition(".")[0]
     if not HEX.fullmatch(key):
         raise Missing
-    request = any_request(UUID(key))
+    request = load_with_values(select(FigureRequest).where(FigureRequest.id == UUID(key)))
     if actor and actor.belongs_to(request.organisation_id):
         return request
     if not is_working_link(token, request):

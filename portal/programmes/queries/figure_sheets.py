@@ -24,7 +24,12 @@ from portal.models import (
     ResultRow,
 )
 from portal.models.programmes.cohorts import first_day_in_cohort
-from portal.programmes.queries.figure_requests import figure_request, is_of, request_by_link
+from portal.programmes.queries.figure_requests import (
+    is_of,
+    load_with_values,
+    request_by_link,
+    select_request,
+)
 from portal.programmes.queries.portfolio_scope import (
     current_value,
     is_second_place,
@@ -104,7 +109,7 @@ def sheet_by_link(token: str, *, actor: Actor | None) -> FigureSheet:
 
 def figure_sheet(id: UUID, *, actor: Actor) -> FigureSheet:
     """Return a request with what is known. Raises Missing where this person may not see it."""
-    return make_sheet(figure_request(id, actor=actor))
+    return make_sheet(load_with_values(select_request(id, actor=actor)))
 
 
 def make_sheet(request: FigureRequest) -> FigureSheet:

@@ -156,7 +156,7 @@ def redirect_to_cohort(id: UUID) -> ResponseReturnValue:
 
 
 @bp.get("/participations/<uuid:id>")
-@sees(on=queries.participation)
+@sees(on=queries.participation_to_show)
 def participation(participation: Participation) -> ResponseReturnValue:
     """Show how a company takes part: who is responsible, its milestones, what happened."""
     actor, now = current_actor(), request_time()
