@@ -134,7 +134,7 @@ def participation(id: UUID, *, actor: Actor) -> Participation:
 
 
 def participation_to_show(id: UUID, *, actor: Actor) -> Participation:
-    """Return it with what was signed too. Deeds read that themselves, under their locks."""
+    """Return a participation with what was signed, for its page: deeds read that under a lock."""
     statement = Participation.visible_to(actor).where(Participation.id == id)
     offers = joinedload(Participation.application).joinedload(Application.offers)
     whole = statement.options(*with_cohort_and_company(), offers.joinedload(Offer.agreement))
