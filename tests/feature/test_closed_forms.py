@@ -167,7 +167,7 @@ def test_figures_that_are_not_needed(make, refusal):
 def test_figures_that_are_not_asked_any_more_are_not_passed_on(app, make, refusal):
     with app.app_context():
         token = link_token(make.FigureRequest(state=FigureRequestState.WAIVED))
-    assert "are in already" in refusal("figures.hand_over", token=token)
+    assert "are not needed any more" in refusal("figures.hand_over", token=token)
 
 
 def test_a_mentor_who_has_stopped(make, refusal):

@@ -16,6 +16,9 @@ from portal.models import (
     PlannedFigure,
 )
 
+ANSWERED = Sentence(N_("These figures are in already."))
+NOT_NEEDED = Sentence(N_("These figures are not needed any more. You need do nothing."))
+
 QUARTER, YEAR = 3, 12
 #: For so many years after its programme a company is asked.
 YEARS_AFTERWARDS = 5
@@ -152,6 +155,13 @@ def is_answered(request: FigureRequest) -> bool:
     """
     waits = request.state in {FigureRequestState.OPEN, FigureRequestState.RETURNED}
     return not waits and request.fate is not CompanyFate.UNREACHABLE
+
+
+def why_not_asked(request: FigureRequest) -> Sentence | None:
+    """Say that a company's figures are in, or not needed, if so."""
+    if not is_answered(request):
+        return None
+    return NOT_NEEDED if request.state is FigureRequestState.WAIVED else ANSWERED
 
 
 def is_silent(request: FigureRequest, *, today: date) -> bool:

@@ -53,7 +53,6 @@ from portal.programmes.rules.register_figures import closure_figure, may_be_look
 from portal.programmes.service.deadlines import forget_reminder
 from portal.programmes.workflow import FIGURES
 
-ANSWERED = Sentence(N_("These figures are in already."))
 NOT_THERE = Sentence(N_("We cannot send the link to this address. Choose another colleague."))
 #: Requests whose links show figures.
 LINKED = (*queries.UNANSWERED, FigureRequestState.ANSWERED)
@@ -193,7 +192,7 @@ def send_again(
     """Send the letter with the link once more, with two weeks to answer it."""
     lock(request)
     if request.state not in queries.UNANSWERED:
-        raise Refused(ANSWERED)
+        raise Refused(times.why_not_asked(request) or times.ANSWERED)
     if is_repeat(key, request.id, now=now):
         return
     extend_deadline(request, today(now=now) + 2 * times.SILENT_AFTER)
@@ -289,8 +288,8 @@ def hand_over(
 ) -> None:
     """Send the link to a colleague. Other colleagues go on with theirs: all, or those to `keep`."""
     lock(request)
-    if times.is_answered(request):
-        raise Refused(ANSWERED)
+    if reason := times.why_not_asked(request):
+        raise Refused(reason)
     if queries.is_blocked_address(address):
         raise Mistake("email", NOT_THERE)
     if is_repeat(key, request.id, address, keep, now=now):

@@ -24,7 +24,7 @@ from portal.programmes.presentation.figures import write_source
 from portal.programmes.queries import figure_requests as queries, figure_sheets as sheets
 from portal.programmes.queries.figure_curves import own_figures
 from portal.programmes.queries.figure_sheets import FigureSheet
-from portal.programmes.rules.figure_times import is_answered
+from portal.programmes.rules.figure_times import is_answered, why_not_asked
 from portal.programmes.service import figure_answers as service, figure_requests
 from portal.programmes.views.blueprint import bp, figures_bp
 from portal.programmes.workflow import FIGURES
@@ -84,7 +84,7 @@ def hand_over(figure_request: FigureRequest, form: HandOverForm) -> ResponseRetu
     """Let a colleague tell the figures: they get the link."""
     token = (request.view_args or {})["token"]
     if not form.accepted:
-        closed = figure_requests.ANSWERED if is_answered(figure_request) else None
+        closed = why_not_asked(figure_request)
         around = {"figure_request": figure_request, "token": token, "closed": closed}
         return for_one_reader(form.page("programmes/figures/hand_over.html", **around))
     address, key = form.email.data or "", form.key.data
