@@ -15,3 +15,10 @@ def test_a_figure_that_is_archived_at_that_moment_is_not_planned(browser, team, 
     form = OpenForm(browser, "programmes.plan_figures", {}, id=cohort.programme_id)
     said = form.refusal(meanwhile=lambda: setattr(grants, "archived_at", clock.now()))
     assert said == "This figure is not asked any more."
+
+
+def test_the_link_to_figures_that_were_waived_is_not_sent_again(browser, team, figure_request):
+    browser.sign_in(team)
+    browser.fill("programmes.waive_figures", {"reason": "Too early."}, id=figure_request.id)
+    page = browser.send("programmes.send_figures_letter", id=figure_request.id, expect=409)
+    assert "These figures are not needed any more." in page.text
