@@ -32,6 +32,7 @@ def check_page(html: str, language: str) -> None:
     assert sorted(id for id in ids if ids.count(id) > 1) == [], "ids are unique"
     check_labels(page)
     check_forms(page)
+    check_dates(page)
 
 
 def parse_strictly(html: str) -> None:
@@ -67,3 +68,13 @@ def check_forms(page: HtmlElement) -> None:
     for form in page.forms:
         guarded = "csrf_token" in form.fields or form.get("data-guard") == "origin"
         assert form.method != "POST" or guarded, "a form that writes carries its token"
+
+
+def check_dates(page: HtmlElement) -> None:
+    """Fail when a half-typed date could be sent as none, or the browser's checks are in the way."""
+    for form in page.xpath("//form[.//input[starts-with(@type, 'date') or @type = 'time']]"):
+        if "novalidate" in form.attrib:
+            assert form.xpath(".//*[@data-autosave-url]"), "the browser checks dates, but in drafts"
+            continue
+        folded = form.xpath(".//details[not(@open)]//*[@required]/@name")
+        assert folded == [], "the browser can show what it misses"

@@ -86,6 +86,12 @@ async function save(answer) {
     answer.again = true;
     return;
   }
+  // A half-typed date reads as empty, and would take the place of the one that is saved.
+  if (inputs(answer.part).some((input) => input.validity.badInput)) {
+    answer.saved = null;
+    say(answer, "refused", true);
+    return;
+  }
   if (!changed(answer) || answer.part.querySelector(".theirs[data-asking]")) return;
   answer.sending = true;
   const sent = serialise(answer.part);
