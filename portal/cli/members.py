@@ -13,6 +13,7 @@ from portal.cli.factors import take_factors
 from portal.cli.renewals import run_renewals
 from portal.cli.retention import retention
 from portal.core import clock
+from portal.core.addresses import email_address
 from portal.core.errors import Refused
 from portal.extensions import db
 from portal.members.imports import apply, queries, rules, service
@@ -219,7 +220,7 @@ def acting_staff(by: str | None) -> Actor:
     """Find in whose name the list is brought in; without an address the one administrator."""
     now = clock.now()
     staff = queries.select_importers(now=now)
-    staff = staff.where(Person.email == by.lower()) if by else staff
+    staff = staff.where(Person.email == email_address(by)) if by else staff
     people = db.session.scalars(staff.limit(2)).all()
     if len(people) != 1:
         raise click.ClickException(

@@ -18,7 +18,24 @@ def email_address(text: str | None) -> str:
     typed = legible(text or "").strip()
     named = WITH_NAME.fullmatch(typed)
     address = (named[2] if named else typed).strip().lower().removeprefix("mailto:")
-    return address.strip("<>;,. ")
+    return in_own_letters(address.strip("<>;,. "))
+
+
+def in_own_letters(address: str) -> str:
+    """Return an address or a domain with “blåbær.no” for “xn--blbr-roah.no”.
+
+    What is typed as the first, Chrome sends as the second, and other browsers as it is.
+    """
+    local, at, domain = address.rpartition("@")
+    if "xn--" not in domain:
+        return address
+    from idna import decode  # noqa: PLC0415 - large tables, for few names
+
+    try:
+        spelled = decode(domain)
+    except UnicodeError:
+        return address
+    return local + at + spelled if spelled == legible(spelled).lower() else address
 
 
 def name_beside(text: str | None) -> str:

@@ -6,6 +6,8 @@ from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING, Protocol
 from uuid import UUID
 
+from portal.config.addresses import ascii_host
+
 if TYPE_CHECKING:
     from icalendar import Event
 
@@ -64,11 +66,17 @@ def write_invitation(entry: CalendarEntry, *, organiser: str, guest: str) -> str
     calendar.add("calscale", "GREGORIAN")
     calendar.add("method", CANCEL if entry.cancelled else REQUEST)
     event = component(entry)
-    event.add("organizer", vCalAddress(f"mailto:{organiser}"))
-    event.add("attendee", vCalAddress(f"mailto:{guest}"), parameters={"RSVP": "FALSE"})
+    event.add("organizer", vCalAddress(mailto(organiser)))
+    event.add("attendee", vCalAddress(mailto(guest)), parameters={"RSVP": "FALSE"})
     calendar.add_component(event)
     text: str = calendar.to_ical().decode()
     return text
+
+
+def mailto(address: str) -> str:
+    """Return an address as a URI, with its domain as in the letter that brings the invitation."""
+    local, at, domain = address.rpartition("@")
+    return f"mailto:{local}{at}{ascii_host(domain)}"
 
 
 def method_of(invitation: str) -> str:

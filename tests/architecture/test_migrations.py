@@ -17,7 +17,16 @@ from flask import Flask
 from portal import create_app
 from portal.core import clock
 from portal.extensions import db
-from portal.models import Application, AuditEvent, Base, HelpRequest, Indicator, Milestone, VatCode
+from portal.models import (
+    Application,
+    AuditEvent,
+    Base,
+    HelpRequest,
+    Indicator,
+    Milestone,
+    OrganisationDomain,
+    VatCode,
+)
 from portal.models.search import include_name
 from tests import factories
 from tests.support.databases import settings, temporary_database
@@ -325,3 +334,36 @@ def test_earlier_milestones_find_the_template_of_their_programme_by_its_title(mi
             in_order = sa.select(Milestone.template_id).order_by(Milestone.title)
             assert connection.scalars(in_order).all() == expected
         db.engine.dispose()
+
+
+def test_addresses_that_chrome_sent_get_their_own_letters(migrated):
+    sent, typed = "xn--blbr-roah.no", "blåbær.no"
+    with migrated.app_context():
+        with sa.orm.Session(db.engine) as session, factories.filling(session):
+            factories.set_up()
+            for email in (f"kari@{sent}", f"twice@{sent}", f"twice@{typed}", "odd@xn--a.no"):
+                factories.Person(email=email, verified_at=clock.now())
+            person = factories.Person(email=f"unconfirmed@{sent}", verified_at=None)
+            firm = factories.Invitation(email=f"kari@{sent}").organisation
+            session.add(OrganisationDomain(organisation=firm, domain=sent, added_by_id=person.id))
+            session.commit()
+        db.engine.dispose()
+    downgrade(migrated, "0125")
+    upgrade(migrated)
+    expected = {f"{name}@{typed}" for name in ("kari", "twice", "unconfirmed")}
+    expected |= {f"twice@{sent}", "odd@xn--a.no"}
+    assert values(migrated, "SELECT email FROM person") >= expected
+    assert values(migrated, "SELECT address FROM email_address") >= expected
+    own = "SELECT domain FROM email_address WHERE address LIKE 'kari@%'"
+    assert values(migrated, own) == {typed}
+    assert values(migrated, "SELECT address FROM removed_address") == {f"kari@{sent}"}
+    assert values(migrated, "SELECT email FROM invitation") == {f"kari@{typed}"}
+    assert values(migrated, "SELECT domain FROM organisation_domain") == {typed}
+
+
+def values(app: Flask, query: str) -> set[str]:
+    with app.app_context():
+        with db.engine.connect() as connection:
+            found = set(connection.scalars(sa.text(query)))
+        db.engine.dispose()
+    return found

@@ -4,6 +4,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import Membership
+from tests.journeys.visitor import PASSWORD
 
 
 @pytest.fixture
@@ -64,3 +65,17 @@ def test_a_founder_applies_answers_a_question_and_is_a_member(
     ida.go(ida.letter(founder.email))
     session.rollback()
     assert session.scalars(select(Membership.number)).all() == [1]
+
+
+def test_an_address_with_norwegian_letters_is_the_same_in_every_browser(
+    db_session, make, credentials, visitor
+):
+    make.Person(email="kari@blåbær.example", **credentials)
+    db_session.commit()
+    visitor.go("/sign-in")
+    address = visitor.page.locator("[name=email]")
+    address.press_sequentially("kari@blåbær.example")
+    assert address.input_value() == "kari@xn--blbr-roah.example"
+    visitor.fill("Password", PASSWORD)
+    visitor.press("Sign in")
+    assert visitor.page.url.endswith("/desk")

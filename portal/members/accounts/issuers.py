@@ -19,6 +19,7 @@ from typing import TYPE_CHECKING, Any, NoReturn, TypeVar, cast
 from urllib.parse import urlsplit
 
 from portal.config import Issuer
+from portal.core.addresses import in_own_letters
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.members.accounts import issuer_names
@@ -315,7 +316,9 @@ def fetch_claims(
         issuer=name,
         subject=str(claims["sub"]),
         name=str(claims.get("name") or "")[:120],
-        email=str(claims.get("email") or "").strip().lower()[:254] if proven else "",
+        email=in_own_letters(str(claims.get("email") or "").strip().lower()[:254])
+        if proven
+        else "",
     )
 
 

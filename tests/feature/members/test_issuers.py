@@ -234,6 +234,12 @@ def test_a_newcomer_finds_the_form_filled_in_and_proves_the_address_by_our_lette
     assert session.scalar(select(func.count()).select_from(IssuerIdentity)) == 0
 
 
+def test_an_address_from_there_gets_its_own_letters(browser, issuer):
+    issuer.person["email"] = "kari@xn--blbr-roah.example"
+    come_back(browser, go_out(browser, issuer))
+    assert browser.get("members.sign_up").select_one("#email")["value"] == "kari@blåbær.example"
+
+
 def test_what_is_not_verified_there_is_not_filled_in(browser, issuer):
     issuer.person["email_verified"] = "true"
     come_back(browser, go_out(browser, issuer))

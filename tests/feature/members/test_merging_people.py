@@ -309,3 +309,10 @@ def test_the_merge_of_a_former_colleague_is_on_the_desk_of_all_who_look_after_me
     )
     browser.sign_in(staff["second"])
     assert "Is Ada Vik here twice?" in browser.get("site.desk").main.text
+
+
+def test_an_account_under_the_plain_spelling_of_an_address_can_be_merged(make, merged):
+    kept = make.Person(email="kari@blåbær.example")
+    lost = make.Person(email="kari@xn--blbr-roah.example")
+    merged(lost, kept)
+    assert lost.merged_into_id == kept.id

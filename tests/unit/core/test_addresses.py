@@ -41,3 +41,22 @@ def test_a_name_is_found_beside_an_address(typed, name):
 @given(st.emails())
 def test_an_address_that_is_kept_is_read_back_the_same(typed):
     assert email_address(email_address(typed)) == email_address(typed)
+
+
+@pytest.mark.parametrize(
+    "sent", ["kari@blåbær.no", "Kari@BLÅBÆR.no", "kari@xn--blbr-roah.no", "Kari@XN--BLBR-ROAH.NO"]
+)
+def test_a_domain_is_kept_in_its_own_letters_whichever_browser_sent_it(sent):
+    assert email_address(sent) == "kari@blåbær.no"
+
+
+@pytest.mark.parametrize("typed", ["kari@xn--.no", "kari@xn--a.no", "xn--blbr-roah@firma.no"])
+def test_what_only_looks_like_such_a_domain_stays(typed):
+    assert email_address(typed) == typed
+
+
+@settings(max_examples=200, deadline=None, derandomize=True, database=None)
+@given(st.text(st.characters(categories=["L", "M", "Cf"]), min_size=1, max_size=6))
+def test_any_name_in_plain_letters_is_read_back_the_same(name):
+    kept = email_address(f"kari@xn--{name.encode('punycode').decode()}.no")
+    assert email_address(kept) == kept

@@ -15,6 +15,7 @@ from portal.members.organisations.rules import domains
         ("https://www.firma.no/om-oss", "firma.no"),
         ("www.firma.no", "firma.no"),
         ("blåbær.no", "blåbær.no"),
+        ("https://www.xn--blbr-roah.no/", "blåbær.no"),
         (None, ""),
     ],
 )

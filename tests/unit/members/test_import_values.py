@@ -151,6 +151,7 @@ def test_what_is_no_day_is_told(text, words):
         ("country", "no", "NO"),
         ("email", " Kari@Example.ORG ", "kari@example.org"),
         ("email", "mailto:kari@example.org", "kari@example.org"),
+        ("email", "kari@xn--blbr-roah.example", "kari@blåbær.example"),
         ("website", "www.fjord.no", "https://www.fjord.no"),
         ("website", "gård.no", "https://gård.no"),
         ("website", "http://fjord.no/om", "http://fjord.no/om"),

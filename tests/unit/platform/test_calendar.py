@@ -6,7 +6,13 @@ from zoneinfo import ZoneInfo
 import pytest
 from icalendar import Calendar
 
-from portal.platform.calendar import CalendarEntry, last_modified, uid, write_calendar
+from portal.platform.calendar import (
+    CalendarEntry,
+    last_modified,
+    uid,
+    write_calendar,
+    write_invitation,
+)
 
 CHANGED = datetime(2027, 5, 1, 12, 30, 15, tzinfo=UTC)
 
@@ -93,3 +99,10 @@ def test_a_calendar_changed_when_its_last_entry_did():
     later = datetime(2027, 5, 2, tzinfo=UTC)
     assert last_modified([entry(), entry(changed_at=later)]) == later
     assert last_modified([]) is None
+
+
+def test_an_invitation_names_its_guest_as_the_letter_does():
+    written = write_invitation(entry(), organiser="post@ørsta.example", guest="kari@blåbær.example")
+    [found] = Calendar.from_ical(written).walk("VEVENT")
+    assert found["ORGANIZER"] == "mailto:post@xn--rsta-fra.example"
+    assert found["ATTENDEE"] == "mailto:kari@xn--blbr-roah.example"
