@@ -44,6 +44,14 @@ def test_a_day_without_a_time_publishes_nothing(db_session, article, visitor):
     assert article.published_at.year == 2099
 
 
+def test_the_message_goes_when_the_field_is_emptied(article, visitor):
+    publish_without_a_time(visitor, article)
+    visitor.sees(NO_TIME)
+    for key in ("Backspace", "Tab", "Backspace", "Tab", "Backspace"):
+        visitor.page.keyboard.press(key)
+    visitor.does_not_see(NO_TIME)
+
+
 def test_without_script_the_browser_holds_it_back(db_session, article, visitors):
     publish_without_a_time(visitors(script=False), article)
     db_session.refresh(article)

@@ -1,10 +1,13 @@
 // Holds back a form while a day or a time in it is half typed or does not exist. Browsers send such a field as empty,
 // which can mean "now" or "no end". Without script their own checks hold it back, in their own words.
-for (const form of new Set([...document.querySelectorAll("[data-unfinished]")].map((input) => input.form))) {
-  form.noValidate = true;
+for (const input of document.querySelectorAll("[data-unfinished]")) {
+  input.form.noValidate = true;
   // It captures, so that no other script takes the form for sent.
-  form.addEventListener("submit", holdBack, { capture: true });
-  form.addEventListener("input", ({ target }) => target.validity.badInput || unmark(target));
+  input.form.addEventListener("submit", holdBack, { capture: true });
+  // Emptying a half-typed field changes no value, so only the key tells of it.
+  for (const kind of ["input", "keyup"]) {
+    input.addEventListener(kind, () => input.validity.badInput || unmark(input));
+  }
 }
 
 function holdBack(event) {
@@ -15,7 +18,6 @@ function holdBack(event) {
   event.preventDefault();
   event.stopImmediatePropagation();
   unfinished.forEach(mark);
-  unfinished[0].closest(".field").scrollIntoView();
   unfinished[0].focus();
 }
 
@@ -35,7 +37,7 @@ function mark(input) {
 }
 
 function unmark(input) {
-  const error = input.closest(".field")?.querySelector(".error--unfinished");
+  const error = input.closest(".field").querySelector(".error--unfinished");
   if (!error) return;
   error.closest(".field").classList.remove("field--wrong");
   error.remove();
