@@ -18,10 +18,10 @@ def email_address(text: str | None) -> str:
     typed = legible(text or "").strip()
     named = WITH_NAME.fullmatch(typed)
     address = (named[2] if named else typed).strip().lower().removeprefix("mailto:")
-    return in_own_letters(address.strip("<>;,. "))
+    return decode_punycode(address.strip("<>;,. "))
 
 
-def in_own_letters(address: str) -> str:
+def decode_punycode(address: str) -> str:
     """Return an address or a domain with “blåbær.no” for “xn--blbr-roah.no”.
 
     What is typed as the first, Chrome sends as the second, and other browsers as it is.

@@ -19,7 +19,7 @@ from typing import TYPE_CHECKING, Any, NoReturn, TypeVar, cast
 from urllib.parse import urlsplit
 
 from portal.config import Issuer
-from portal.core.addresses import in_own_letters
+from portal.core.addresses import decode_punycode
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.members.accounts import issuer_names
@@ -312,13 +312,12 @@ def fetch_claims(
     id_token = str(answer.get("id_token", ""))
     name, claims = validate_token(issuer, metadata, id_token, nonce=attempt.nonce, now=now)
     proven = claims.get("email_verified") is True
+    email = str(claims.get("email") or "").strip().lower()[:254]
     return IssuerClaims(
         issuer=name,
         subject=str(claims["sub"]),
         name=str(claims.get("name") or "")[:120],
-        email=in_own_letters(str(claims.get("email") or "").strip().lower()[:254])
-        if proven
-        else "",
+        email=decode_punycode(email) if proven else "",
     )
 
 

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from unicodedata import normalize
 
 from portal.core import slugs
-from portal.core.addresses import in_own_letters, is_web_address, web_address
+from portal.core.addresses import decode_punycode, is_web_address, web_address
 from portal.core.errors import Refused
 from portal.core.legible import WEB_ADDRESS
 from portal.core.phones import split_phone
@@ -342,7 +342,7 @@ def read_email(text: str, _settings: Settings) -> str | ValueWithNote:
         raise Refused(NOT_EMAIL)
     if CUT_OFF_END.fullmatch(text[match.end() :]):
         raise Refused(NOT_EMAIL)
-    address = in_own_letters(match[0].strip(".").lower())
+    address = decode_punycode(match[0].strip(".").lower())
     try:
         validate_email(address, check_deliverability=False, allow_smtputf8=False)
     except EmailNotValidError as error:

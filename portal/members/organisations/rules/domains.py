@@ -2,7 +2,7 @@
 
 import re
 
-from portal.core.addresses import in_own_letters
+from portal.core.addresses import decode_punycode
 from portal.core.wording import N_, Sentence
 
 #: Where anybody may have an address: it says nothing of whom one works for.
@@ -45,7 +45,7 @@ def normalise_domain(text: str | None) -> str:
     """Write a domain as it is kept, from what people paste: addresses of mail and of the web."""
     plain = (text or "").strip().lower().rpartition("@")[2]
     plain = plain.removeprefix("https://").removeprefix("http://").partition("/")[0]
-    return in_own_letters(plain.removeprefix("www.").strip("."))
+    return decode_punycode(plain.removeprefix("www.").strip("."))
 
 
 def is_free_mail(domain: str) -> bool:
