@@ -212,13 +212,15 @@ MERGED = (
     .join(Affiliation, Affiliation.organisation_id == Organisation.merged_into_id)
     .where(Affiliation.person_id == PERSON, *in_force(Affiliation, now=NOW))
 )
+#: Written out: as a parameter that decides on a partial index, SQLite would plan anew at each run.
+OPEN = literal(RequestState.OPEN, JoinRequest.state.type, literal_execute=True)
 #: Where a merge ended somebody's role, and they wait to join the organisation that was kept.
 MERGING = (
     select(Organisation.id)
     .join_from(Affiliation, JoinRequest, JoinRequest.organisation_id == Affiliation.organisation_id)
     .join(Organisation, IS_OR_WAS_MERGED_INTO)
     .where(Affiliation.person_id == PERSON, Affiliation.reason == MERGE_REASON)
-    .where(JoinRequest.person_id == PERSON, JoinRequest.state == RequestState.OPEN)
+    .where(JoinRequest.person_id == PERSON, JoinRequest.state == OPEN)
 )
 GRANTS = select_grants()
 
