@@ -1,12 +1,14 @@
 """What applicants find on their desk: drafts to finish, offers to answer, answers to wait for."""
 
+from collections.abc import Iterator, Sequence
 from datetime import datetime, time
 from zoneinfo import ZoneInfo
 
 from portal.core.wording import N_, Bilingual, InZone, Sentence
 from portal.models import Actor, Application, ApplicationState as S, ResultRow
 from portal.programmes.queries import applications as queries
-from portal.programmes.queries.answers import CORRECTION, has_unsent_correction
+from portal.programmes.queries.answers import CORRECTION
+from portal.programmes.queries.corrections import unsent_corrections
 from portal.web import files
 from portal.web.panels import DeskItem
 
@@ -38,13 +40,23 @@ def init_app() -> None:
     files.OWNERS[CORRECTION] = queries.is_own
 
 
+def application_lines(
+    rows: Sequence[ResultRow], *, actor: Actor, now: datetime
+) -> Iterator[DeskItem | None]:
+    """Yield the line about each application; their answers are read for all of them at once."""
+    unsent = unsent_corrections(rows, actor=actor, now=now)
+    for row in rows:
+        if row.id in unsent:
+            yield correction_line(row, begun=True)
+        else:
+            yield application_line(row, actor=actor, now=now)
+
+
 def application_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem | None:
     """Return the line about one application, if it is one to speak of."""
     state = row.application_state
     if state is S.OFFERED:
         return own_offer_line(row, mine=actor.represents(row.organisation_id))
-    if has_unsent_correction(row, actor=actor, now=now):
-        return correction_line(row, begun=True)
     if row.asked_until and now < row.asked_until:
         return correction_line(row, begun=False)
     if row.chooses_time:

@@ -9,7 +9,7 @@ from portal.aid.queries.waiting import select_own_declarations
 from portal.core.hooks import hook_into
 from portal.models import Actor
 from portal.platform.unions import read_together
-from portal.programmes.panels.applications import application_line
+from portal.programmes.panels.applications import application_lines
 from portal.programmes.panels.cohorts import attendance_line
 from portal.programmes.panels.decisions import (
     agreement_line,
@@ -59,9 +59,8 @@ from portal.programmes.queries.support import (
 from portal.web import panels
 from portal.web.panels import DeskItem
 
-#: For each subject: what it selects for somebody, if anything, and the line about one row.
+#: For each subject but applications: what it selects for somebody, if anything, and a row's line.
 SUBJECTS: Mapping[str, tuple[Callable[..., Any], Callable[..., DeskItem | None]]] = {
-    "application": (select_live_applications, application_line),
     "offer": (select_ending_offers, offer_line),
     "agreement": (select_agreements_to_sign, agreement_line),
     "declaration": (select_own_declarations, declaration_line),
@@ -91,10 +90,15 @@ def init_app() -> None:
 
 
 def task_lines(*, actor: Actor, now: datetime) -> Iterable[DeskItem]:
-    """Return what waits for somebody, and what comes next: one statement."""
-    selected = {name: select(actor, now=now) for name, (select, _line) in SUBJECTS.items()}
+    """Return what waits for somebody, and what comes next."""
+    selected = {"application": select_live_applications(actor, now=now)}
+    selected |= {name: select(actor, now=now) for name, (select, _line) in SUBJECTS.items()}
     rows = read_together(
         {name: statement for name, statement in selected.items() if statement is not None}
     )
-    lines = (SUBJECTS[row.part][1](row, actor=actor, now=now) for row in rows)
+    applications = [row for row in rows if row.part == "application"]
+    lines = [
+        *application_lines(applications, actor=actor, now=now),
+        *(SUBJECTS[row.part][1](row, actor=actor, now=now) for row in rows if row.part in SUBJECTS),
+    ]
     return [line for line in lines if line]

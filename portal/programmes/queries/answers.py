@@ -23,7 +23,6 @@ from portal.models import (
     Person,
     Question,
     QuestionKind,
-    ResultRow,
     Section,
     StoredFile,
 )
@@ -241,16 +240,6 @@ def questionnaire_of(application: Application) -> Questionnaire:
 def questionnaire(id: UUID, *, actor: Actor) -> Questionnaire:
     """Return an application with its questions and answers. Raises Missing otherwise."""
     return questionnaire_of(application_with_call(id, actor=actor))
-
-
-def has_unsent_correction(row: ResultRow, *, actor: Actor, now: datetime) -> bool:
-    """Tell whether an application in a list is changed since it was sent, and can be sent again.
-
-    Answers are compared only where one was edited since: most lists cost nothing more.
-    """
-    if row.correct_by is None or row.correct_by <= now:
-        return False
-    return bool(questionnaire(row.id, actor=actor).changes)
 
 
 def questionnaire_section(id: UUID, number: int, *, actor: Actor) -> QuestionnaireSection:

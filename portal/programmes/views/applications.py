@@ -19,6 +19,7 @@ from portal.programmes.queries import (
     extensions as extension_queries,
     public,
 )
+from portal.programmes.queries.corrections import unsent_corrections
 from portal.programmes.queries.decision_basis import comments_for_applicant
 from portal.programmes.queries.interviews import taken_time
 from portal.programmes.queries.offers import waiting_position
@@ -100,11 +101,7 @@ def applications() -> ResponseReturnValue:
     """List the applications of one's own organisations."""
     actor, now = current_actor(), request_time()
     page = queries.own_applications(actor, mark=request.args.get("mark"))
-    unsent = [
-        row.id
-        for row in page.rows
-        if answer_queries.has_unsent_correction(row, actor=actor, now=now)
-    ]
+    unsent = unsent_corrections(page.rows, actor=actor, now=now)
     return render_template("programmes/applications/applications.html", page=page, unsent=unsent)
 
 

@@ -1,5 +1,6 @@
 """What was sent is corrected: by its own people, until the deadline or until staff take it in."""
 
+import re
 from datetime import timedelta
 from zoneinfo import ZoneInfo
 
@@ -93,6 +94,33 @@ def test_a_correction_waits_to_be_sent_on_the_desk_in_the_list_and_at_the_top(br
     assert page.select_one("main .banner").find_next(class_="grid")
     correct(browser, sent, short="We make subtitles")
     assert find_reminders() == (False, False), "nothing is changed"
+
+
+@pytest.mark.both_databases
+def test_more_corrections_take_no_more_statements(browser, make, company, founder):
+    browser.sign_in(founder)
+
+    def send_and_correct(title, kind, *, sent, typed):
+        make.questions(call := make.Call(title_en=title), kind)
+        application = make.Application(call=call, organisation=company, lead_id=founder.id)
+        for answer in sent:
+            correct(browser, application, **{kind: answer})
+            browser.fill("programmes.send", {"confirm": "y"}, id=application.id)
+        for answer in typed:
+            correct(browser, application, **{kind: answer})
+
+    def find_reminders():
+        desk = browser.get("site.desk").select_one("main ul.rows").text
+        on_desk, own = browser.reads, browser.get("programmes.applications").main.text
+        calls = set(re.findall("Send the correction to “(.*?)”", desk))
+        return calls, own.count("Send the correction before"), (on_desk, browser.reads)
+
+    send_and_correct("Spring", "short", sent=["Tea"], typed=["Cocoa"])
+    *_, reads = find_reminders()
+    send_and_correct("Summer", "number", sent=["1", "2"], typed=["1"])
+    send_and_correct("Autumn", "short", sent=["Tea", "Milk"], typed=["Cocoa", "Milk"])
+    send_and_correct("Winter", "long", sent=["Tea"], typed=["Juice"])
+    assert find_reminders() == ({"Spring", "Summer", "Winter"}, 3, reads)
 
 
 def test_a_correction_that_lacks_a_required_answer_is_not_sent(browser, session, sent):
