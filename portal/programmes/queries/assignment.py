@@ -367,8 +367,8 @@ def pairs(stage: CallStage, kind: str) -> Select[UUID, UUID, UUID, str]:
     )
 
 
-def newest_revisions(application_ids: Collection[UUID]) -> Mapping[UUID, UUID]:
-    """Return what was sent last of each application."""
+def newest_revision_ids(application_ids: Collection[UUID]) -> Mapping[UUID, UUID]:
+    """Return the id of what was sent last of each application."""
     statement = select(ApplicationRevision.application_id, ApplicationRevision.id).where(
         ApplicationRevision.application_id.in_(application_ids)
     )

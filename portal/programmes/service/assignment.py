@@ -123,7 +123,7 @@ def save_reviews(
     now: datetime,
 ) -> None:
     """Store a review for each proposed pair; one that its reviewer had left goes on."""
-    sent = queries.newest_revisions({application for application, _reviewer in proposal.pairs})
+    sent = queries.newest_revision_ids({application for application, _reviewer in proposal.pairs})
     for application_id, reviewer_id in proposal.pairs:
         if left_id := pool.left.get((application_id, reviewer_id)):
             reviews.share_again(db.session.get_one(Review, left_id), actor=actor, now=now)
@@ -156,7 +156,7 @@ def take_one_more(
     application_id = find_one_more(reviewer)
     if application_id is None:
         raise Refused(NO_MORE)
-    sent = queries.newest_revisions([application_id])
+    sent = queries.newest_revision_ids([application_id])
     row = Review(
         id=key or uuid7(), application_id=application_id, stage_id=stage.id, reviewer=reviewer,
         revision_id=sent[application_id], assigned_by_id=actor.id, created_at=now,
