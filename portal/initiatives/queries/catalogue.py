@@ -1,6 +1,6 @@
 """What can be asked for, of whom, and which membership a company has."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date, datetime
 from itertools import groupby
 from uuid import UUID
@@ -81,11 +81,11 @@ def own_organisation(id: UUID, *, actor: Actor) -> Organisation:
 
 def why_not(item: CatalogueItem, *, actor: Actor, now: datetime) -> Sentence | None:
     """Say why no company of this person can have something now, before they ask for it."""
+    tiers = tiers_of(actor.organisation_ids, now=now) if actor.standings else {}
     reasons = [
-        rules.missing_right(item, tier_of(each.organisation_id, now=now),
-                            company=each.organisation_name)
+        rules.missing_right(item, tiers.get(each.organisation_id), company=each.organisation_name)
         for each in actor.standings
-    ]  # fmt: skip
+    ]
     if reasons and all(reasons):
         return reasons[0]
     is_full = item.yearly and count_promised(item, year=moments(now=now).today.year) >= item.yearly
@@ -100,14 +100,19 @@ def benefit_of(item: CatalogueItem) -> Benefit | None:
 
 def tier_of(organisation_id: UUID, *, now: datetime) -> UUID | None:
     """Return which kind of membership an organisation has at this moment, if any."""
+    return tiers_of([organisation_id], now=now).get(organisation_id)
+
+
+def tiers_of(organisation_ids: Collection[UUID], *, now: datetime) -> Mapping[UUID, UUID]:
+    """Return the same for those of several organisations that are members."""
     at = moments(now=now)
     query = (
-        select(MembershipPeriod.tier_id)
+        select(Membership.organisation_id, MembershipPeriod.tier_id)
         .join(Membership, Membership.id == MembershipPeriod.membership_id)
-        .where(Membership.organisation_id == organisation_id)
+        .where(Membership.organisation_id.in_(organisation_ids))
         .where(*counts_now(at.today, at.grace_since), is_latest(at.today))
     )
-    return db.session.scalar(query.limit(1))
+    return {organisation_id: tier_id for organisation_id, tier_id in db.session.execute(query)}
 
 
 def count_promised(item: CatalogueItem, *, year: int) -> int:

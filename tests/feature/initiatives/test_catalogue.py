@@ -114,6 +114,22 @@ def test_only_the_ticked_kinds_of_membership_may_ask(browser, make, session, mem
     assert only(session).organisation == company
 
 
+@pytest.mark.both_databases
+@pytest.mark.parametrize("page", ["item", "ask"])
+def test_one_member_among_many_companies_is_enough(browser, make, member, item, page):
+    person = make.colleague(make.Organisation(), "administrator")
+    browser.sign_in(person)
+    assert "is none at the moment" in browser.get(f"initiatives.{page}", id=item.id).text
+    for company in (make.Organisation(), member[0]):
+        make.Affiliation(person=person, organisation=company)
+    browser.get(f"initiatives.{page}", id=item.id)
+    reads = browser.reads
+    for _ in range(10):
+        make.Affiliation(person=person, organisation=make.Organisation())
+    assert "is none at the moment" not in browser.get(f"initiatives.{page}", id=item.id).text
+    assert browser.reads == reads
+
+
 def test_a_benefit_is_not_promised_to_a_member_who_lacks_it(browser, make, item, member):
     make.Benefit(tier=make.MembershipTier(), key="story", label_en="A story")
     room = make.Benefit(tier=make.MembershipTier(), key="room", label_en="A room")
