@@ -70,7 +70,11 @@ def secret_ballots(meeting: BodyMeeting, *, actor: Actor) -> Sequence[Ballot]:
     people = joinedload(Ballot.options).options(
         joinedload(BallotOption.person), joinedload(BallotOption.organisation)
     )
-    whole = in_order.options(people, joinedload(Ballot.resolution), joinedload(Ballot.seats_body))
+    whole = in_order.options(
+        people, joinedload(Ballot.resolution), joinedload(Ballot.seats_body),
+        joinedload(Ballot.first_certified_by), joinedload(Ballot.certified_by),
+        joinedload(Ballot.replaces),
+    )  # fmt: skip
     return db.session.scalars(whole).unique().all()
 
 

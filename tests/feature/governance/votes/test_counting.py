@@ -118,6 +118,29 @@ def test_what_a_vote_replaces_says_so_in_the_search(browser, make):
     assert "Rent (replaced by " in browser.get("search.results", q="Rent").main.text
 
 
+def test_the_minutes_document_reads_all_secret_votes_at_once(browser, make, at):
+    at(datetime(2027, 3, 11, 9, tzinfo=UTC))
+    make.voting_member()
+    times = {"opens_at": days(-1), "closes_at": days(-0.95), "record_on": days(-2).date()}
+    first = make.ballot(secret=True, **times)
+    meeting = make.BodyMeeting(body=first.body, starts_at=days(-1), state=BodyMeetingState.HELD)
+    make.AgendaItem(meeting=meeting, minutes_text="We voted.")
+    browser.sign_in(make.staff("membership"))
+    browser.press("governance.meeting", "Send the minutes", id=meeting.id)
+
+    def reads_once_certified(ballot):
+        counts = {"used": "1", "votes_0": "1", "votes_1": "0", "votes_2": "0"}
+        browser.fill("governance.enter_counts", counts, id=ballot.id)
+        certify(browser, make, ballot)
+        browser.get("governance.minutes_document", id=meeting.id)
+        return browser.reads
+
+    reads = reads_once_certified(first)
+    second = make.ballot(secret=True, body=first.body, **times)
+    second.replaces = make.Resolution(body=first.body, number="2001-4")
+    assert reads_once_certified(second) == reads
+
+
 def test_the_minutes_document_has_a_secret_vote_with_counts_once_certified(
     browser, make, at, monkeypatch
 ):
