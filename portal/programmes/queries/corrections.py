@@ -20,10 +20,11 @@ def unsent_corrections(rows: Iterable[ResultRow], *, actor: Actor, now: datetime
     edited = [row.id for row in rows if row.correct_by and now < row.correct_by]
     if not edited:
         return set()
-    return {each.application.id for each in sent_questionnaires(edited, actor) if each.changes}
+    questionnaires = sent_questionnaires(edited, actor=actor)
+    return {each.application.id for each in questionnaires if each.changes}
 
 
-def sent_questionnaires(ids: Collection[UUID], actor: Actor) -> Iterator[Questionnaire]:
+def sent_questionnaires(ids: Collection[UUID], *, actor: Actor) -> Iterator[Questionnaire]:
     """Yield the questions and answers of applications that were sent: three statements."""
     sent = newest_revisions(ids)
     forms = {revision.form_version_id for revision in sent.values()}
