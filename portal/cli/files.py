@@ -34,7 +34,7 @@ def orphans(*, clear: bool) -> None:
                 file_store.delete(key)
             click.echo(key)
     except (BaseError, OSError, Unavailable) as error:
-        reason = str(error.__cause__ or error).partition("\n")[0]
+        reason = file_store.describe_failure(error.__cause__ or error)
         raise click.ClickException(f"The file store failed ({reason}).") from error
     print_summary(unused, cleared=clear)
 

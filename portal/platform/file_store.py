@@ -4,8 +4,10 @@ Whoever waits for a store keeps a thread of the web server from everybody else. 
 long, one thread stays free, and a store that was silent is left alone for a while.
 """
 
+import html
 import logging
 import os
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from datetime import timedelta
@@ -34,6 +36,8 @@ LARGE = 1_000_000
 REST, TURN = 15.0, 1.0
 #: Read as our own settings are: the library takes them to the letter, and crashes on a line's end.
 AWS = ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN", "AWS_REGION")
+#: What a store answered, or why its certificate was refused. The rest of its answer may hold a key.
+CAUSE = re.compile(r"<Message>([^<]{1,300})</Message>|(InvalidCertificate)\(")
 
 AWAY = Sentence(N_("Files cannot be saved or fetched just now. Try again in a few minutes."))
 ADVICE = N_(
@@ -95,14 +99,20 @@ def is_bucket_missing(error: Exception) -> bool:
     return "NoSuchBucket" in str(error)
 
 
+def describe_failure(error: BaseException) -> str:
+    """Return one line of the library's long message, with the cause that stands further down."""
+    summary = str(error).partition("\n")[0].partition(": <?xml")[0].partition(": <Error")[0]
+    cause = CAUSE.search(str(error))
+    return f"{summary}: {html.unescape(cause[1] or cause[2])}" if cause else summary
+
+
 def report_failure(error: Exception) -> None:
     """Tell the log and administrators what helps against a failure of the store."""
     advice = ADVICE if str(current_app.config["FILES_URL"]).startswith("s3://") else FOLDER_ADVICE
     if is_bucket_missing(error):
         advice = NO_BUCKET
     outages.record_outage(advice)
-    reason = str(error).partition("\n")[0]
-    log.error("the file store failed", extra={"reason": reason, "advice": advice})
+    log.error("the file store failed", extra={"reason": describe_failure(error), "advice": advice})
 
 
 def init_app(app: Flask) -> None:
@@ -135,6 +145,11 @@ def delete(key: str) -> None:
         store().delete(key)
 
 
+def list_keys(source: "ObjectStore") -> Iterator[str]:
+    """Name the files of a store. None is empty: that is how a bucket lists a folder."""
+    return (meta["path"] for batch in source.list() for meta in batch if meta["size"])
+
+
 def store(*, patient: bool = False) -> "ObjectStore":
     """Return the store that this copy of the portal is set to use."""
     config = current_app.config
@@ -159,6 +174,8 @@ def open_store(address: str, endpoint: str, *, patient: bool = False) -> "Object
     return S3Store(
         parts.netloc,
         **options,
+        # Not every store has it, and it misses without a word where the endpoint names the bucket.
+        disable_bulk_delete=True,
         client_options={
             "allow_http": endpoint.startswith("http://"),
             "connect_timeout": PROMPT,

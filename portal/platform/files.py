@@ -342,9 +342,7 @@ def read_small(row: StoredFile) -> bytes:
 
 def every_key() -> Iterator[str]:
     """Name everything in the store."""
-    for batch in store(patient=True).list():
-        for item in batch:
-            yield str(item["path"])
+    return file_store.list_keys(store(patient=True))
 
 
 #: The name of earlier versions, which other programs may use.

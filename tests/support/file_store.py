@@ -1,6 +1,5 @@
 """A fake S3 server with what the portal needs, and several ways to fail."""
 
-import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -13,10 +12,14 @@ KEYS = {
     "AWS_REGION": "us-east-1",
     "AWS_EC2_METADATA_DISABLED": "true",
 }
+WRONG_REGION = b"""<?xml version="1.0" encoding="UTF-8"?>
+<Error><Code>AuthorizationHeaderMalformed</Code>\
+<Message>The region is wrong; expecting &#39;eu-north-1&#39;.</Message>\
+<AWSAccessKeyId>the-key</AWSAccessKeyId></Error>"""
 
 
 class Bucket(ThreadingHTTPServer):
-    """Stores objects; `mode` is `well`, else `silent`, `cut`, `failing`, `empty` or `missing`."""
+    """Stores objects; `mode` is `well`, else one of the failures in `Handler.is_well`."""
 
     daemon_threads = True
 
@@ -45,13 +48,10 @@ class Handler(BaseHTTPRequestHandler):
             content = self.server.objects.get(self.path)
             self.answer(404 if content is None else 200, content or b"")
 
-    def do_POST(self) -> None:
-        """Delete several at once, which is how the portal deletes one."""
-        body = self.rfile.read(int(self.headers["Content-Length"])).decode()
+    def do_DELETE(self) -> None:
         if self.is_well():
-            for key in re.findall("<Key>(.*?)</Key>", body):
-                self.server.objects.pop(f"{self.path.partition('?')[0]}/{key}", None)
-            self.answer(200, b"<DeleteResult></DeleteResult>")
+            self.server.objects.pop(self.path, None)
+            self.answer(204)
 
     def is_well(self) -> bool:
         self.server.request_count += 1
@@ -66,6 +66,8 @@ class Handler(BaseHTTPRequestHandler):
             self.answer(500)
         elif self.server.mode == "missing":
             self.answer(404, b"<Error><Code>NoSuchBucket</Code></Error>")
+        elif self.server.mode == "elsewhere":
+            self.answer(400, WRONG_REGION)
         elif self.server.mode == "empty":
             pass
         else:

@@ -132,8 +132,7 @@ def _describe_file_error(error: Exception, file: Path) -> str:
         return file_store.NO_BUCKET
     if isinstance(error, OSError) and error.strerror:  # those of the store have none
         return f"{error.filename or file}: {error.strerror}."
-    reason = str(error).partition("\n")[0]
-    return f"The file store does not answer ({reason})."
+    return f"The file store does not answer ({file_store.describe_failure(error)})."
 
 
 def _tables(

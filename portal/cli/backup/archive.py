@@ -23,6 +23,7 @@ from portal.cli.backup.problem import BackupError
 from portal.cli.backup.rows import SavedTable
 from portal.core import clock
 from portal.models import Base, StoredFile
+from portal.platform.file_store import list_keys
 
 FORMAT = 1
 MANIFEST = "manifest.json"
@@ -121,8 +122,9 @@ def saved_files(path: Path) -> Iterator[tuple[str, bytes]]:
     """Yield the stored files that the archive holds, by their keys."""
     for member, content in members(path):
         folder, _, key = member.partition("/")
-        if folder == "files":
-            yield key, content.read()
+        # Earlier versions saved the folders of some buckets as empty files.
+        if folder == "files" and (data := content.read()):
+            yield key, data
 
 
 @contextmanager
@@ -174,13 +176,12 @@ def _put_tables(
 
 
 def _put_files(tar: tarfile.TarFile, store: ObjectStore) -> Iterator[tuple[str, ManifestEntry]]:
-    for found in store.list():
-        for meta in found:
-            try:
-                content = io.BytesIO(bytes(store.get(meta["path"]).bytes()))
-            except FileNotFoundError:  # deleted since it was listed
-                continue
-            yield meta["path"], ManifestEntry(sha256=_put(tar, f"files/{meta['path']}", content))
+    for key in list_keys(store):
+        try:
+            content = io.BytesIO(bytes(store.get(key).bytes()))
+        except FileNotFoundError:  # deleted since it was listed
+            continue
+        yield key, ManifestEntry(sha256=_put(tar, f"files/{key}", content))
 
 
 def _write_lines(file: IO[bytes], lines: Iterable[bytes]) -> int:

@@ -12,6 +12,7 @@ from portal.cli.backup.archive import Manifest, saved_files
 from portal.cli.backup.problem import BackupError
 from portal.cli.backup.rows import SavedTable
 from portal.models import Base, Cluster, Organisation, Person, StoredFile
+from portal.platform.file_store import list_keys
 from portal.platform.files import small_key
 
 #: Without any of these nobody has begun to use the portal: what else there is, it wrote itself.
@@ -130,7 +131,5 @@ def _move_sequence(connection: Connection, table: Table, column: str) -> None:
 
 
 def _delete_other_files(store: ObjectStore, kept: Container[str]) -> None:
-    paths = [meta["path"] for batch in store.list() for meta in batch]
-    for path in paths:
-        if path not in kept:
-            store.delete(path)
+    for key in [key for key in list_keys(store) if key not in kept]:
+        store.delete(key)

@@ -1,8 +1,10 @@
 """Backup and restore when the file store lacks files, or is not there."""
 
 import pytest
+from obstore.store import MemoryStore
 from sqlalchemy.orm import Session
 
+from portal.cli.backup import archive
 from portal.extensions import db
 from portal.platform import file_store, files
 from tests import factories
@@ -75,6 +77,47 @@ def test_a_missing_bucket_is_named(lived_in, opened, dialect, tmp_path, monkeypa
         monkeypatch.setitem(app.config, "FILES_URL", "s3://cluster-flies")
         monkeypatch.setitem(app.config, "S3_ENDPOINT", server.address)
         assert file_store.NO_BUCKET in refuse(app, command, file)
+
+
+def test_a_store_that_refuses_is_quoted_without_the_rest_of_its_answer(
+    lived_in, tmp_path, monkeypatch
+):
+    for name, value in KEYS.items():
+        monkeypatch.setenv(name, value)
+    with bucket() as server:
+        server.mode = "elsewhere"
+        monkeypatch.setitem(lived_in.config, "FILES_URL", "s3://cluster-files")
+        monkeypatch.setitem(lived_in.config, "S3_ENDPOINT", server.address)
+        said = refuse(lived_in, "backup", tmp_path / "backup.tar.gz")
+    assert said.endswith("400 Bad Request: The region is wrong; expecting 'eu-north-1'.).\n")
+    assert "the-key" not in said
+
+
+def test_a_certificate_that_is_not_trusted_is_named():
+    error = OSError(
+        "error sending request\n\nDebug source:\n  error: InvalidCertificate(\n  UnknownIssuer,"
+    )
+    assert file_store.describe_failure(error) == "error sending request: InvalidCertificate"
+
+
+@pytest.mark.parametrize("is_earlier", [False, True])
+def test_folders_of_a_bucket_keep_no_backup_from_coming_back(
+    lived_in, opened, dialect, tmp_path, monkeypatch, is_earlier
+):
+    """SeaweedFS lists and serves the folders that somebody made; earlier versions saved them."""
+    file, store = tmp_path / "backup.tar.gz", MemoryStore()
+    objects = {"": b"", "organisation": b"", "organisation/picture": PICTURE}
+    for key, content in objects.items():
+        store.put(key, content)
+    with monkeypatch.context() as patch:
+        patch.setattr(file_store, "store", lambda **_: store)
+        if is_earlier:
+            patch.setattr(archive, "list_keys", lambda _store: objects)
+        assert f"and {3 if is_earlier else 1} files" in run(lived_in, "backup", file)
+    run(restored := opened(dialect), "restore", file)
+    with restored.app_context():
+        assert list(files.every_key()) == ["organisation/picture"]
+        assert file_store.read("organisation/picture") == PICTURE
 
 
 @pytest.fixture

@@ -105,6 +105,15 @@ def test_nothing_counts_as_deleted_from_a_missing_bucket(app, store):
         file_store.delete("person/picture")
 
 
+def test_a_file_is_deleted_at_the_address_at_which_it_was_stored(app, store, monkeypatch):
+    monkeypatch.setitem(app.config, "S3_ENDPOINT", f"{store.address}/cluster-files")
+    with app.app_context():
+        file_store.write("person/picture", PNG)
+        assert list(store.objects) == ["/cluster-files/cluster-files/portal/person/picture"]
+        file_store.delete("person/picture")
+    assert store.objects == {}
+
+
 def test_a_missing_file_is_no_failure_of_the_store(store, logo, browser, make):
     store.objects.clear()
     browser.open("GET", logo, expect=404)
