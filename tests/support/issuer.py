@@ -4,7 +4,7 @@ import hmac
 import json
 import threading
 import time
-from base64 import urlsafe_b64encode
+from base64 import b64decode, urlsafe_b64encode
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from functools import partial
@@ -13,7 +13,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from io import BufferedIOBase
 from secrets import token_urlsafe
 from typing import Any
-from urllib.parse import parse_qs, urlencode, urlsplit
+from urllib.parse import parse_qs, unquote_plus, urlencode, urlsplit
 
 from joserfc import jwt
 from joserfc.jwk import RSAKey
@@ -21,8 +21,9 @@ from joserfc.jws import JWSRegistry
 
 from portal.config import Issuer as Setting
 
-SECRET = "known to the two of us"
+SECRET = "known+to/us: 100%25="
 CLIENT = "portal"
+AUTH_METHODS = "token_endpoint_auth_methods_supported"
 
 
 class Issuer:
@@ -55,6 +56,7 @@ class Issuer:
         self.more_keys: list[dict[str, Any]] = []
         self.known_as = ""
         self.of_key: dict[str, Any] = {}
+        self.takes_basic = True
 
     @property
     def setting(self) -> Setting:
@@ -88,7 +90,7 @@ class Issuer:
             "authorization_endpoint": f"{self.url}/authorize",
             "token_endpoint": f"{self.url}/token",
             "jwks_uri": f"{self.url}/keys",
-        }
+        } | ({} if self.takes_basic else {AUTH_METHODS: ["client_secret_post"]})
 
     def public_document(self, path: str) -> dict[str, Any]:
         """Return the discovery document or the key set."""
@@ -106,6 +108,14 @@ class Issuer:
         self.codes[code] = question
         sent = urlencode({"code": code, "state": question["state"]})
         return f"{question['redirect_uri']}?{sent}"
+
+    def knows_client(self, authorization: str, answers: dict[str, str]) -> bool:
+        """Check the client's secret, as RFC 6749 (section 2.3.1) has it sent: in one way alone."""
+        in_form = answers.get("client_id"), answers.get("client_secret")
+        if not self.takes_basic:
+            return not authorization and in_form == (CLIENT, SECRET)
+        basic = b64decode(authorization.removeprefix("Basic ")).decode().split(":", 1)
+        return not in_form[1] and [*map(unquote_plus, basic)] == [CLIENT, SECRET]
 
     def token(self, answers: dict[str, str]) -> dict[str, Any] | None:
         """Exchange a code for tokens, once, if the PKCE verifier matches."""
@@ -149,8 +159,11 @@ def handler(issuer: Issuer) -> type[BaseHTTPRequestHandler]:
         def do_POST(self) -> None:
             sent = self.rfile.read(int(self.headers["Content-Length"])).decode()
             issuer.requests.append(self.path)
-            tokens = issuer.token({name: value[0] for name, value in parse_qs(sent).items()})
-            self.answer(tokens or {"error": "invalid_grant"})
+            answers = {name: value[0] for name, value in parse_qs(sent).items()}
+            if issuer.knows_client(self.headers.get("Authorization", ""), answers):
+                self.answer(issuer.token(answers) or {"error": "invalid_grant"})
+            else:
+                self.answer({"error": "invalid_client"})
 
         def answer(self, body: dict[str, Any]) -> None:
             fault, content = issuer.faults.get(urlsplit(self.path).path), json.dumps(body).encode()

@@ -66,6 +66,8 @@ CLIENT_ADVICE = N_(
 )
 #: What an issuer answers to a wrong client id or secret (RFC 6749, section 5.2).
 CLIENT_ERRORS = ("invalid_client", "unauthorized_client")
+#: Issuers decode HTTP Basic as a form (RFC 6749, section 2.3.1). Some do not, so the rest stays.
+FORM_ESCAPES = str.maketrans({"%": "%25", "+": "%2B"})
 
 log = logging.getLogger("portal.issuers")
 
@@ -267,29 +269,35 @@ def authorisation_url(issuer: Issuer, attempt: IssuerSignIn, *, back: str) -> st
     with report_failures(issuer):
         document = finish_in_time(partial(fetch_metadata, issuer), issuer)
         endpoint = require_https(document.get("authorization_endpoint"), issuer)
-    address, _state = client(issuer, back, document).create_authorization_url(
+    address, _state = client(issuer, back).create_authorization_url(
         endpoint, state=attempt.state, nonce=attempt.nonce, code_verifier=attempt.verifier
     )
     return str(address)
 
 
-def client(issuer: Issuer, back: str, metadata: Mapping[str, Any]) -> Any:
+def client(issuer: Issuer, back: str) -> Any:
     """Return the OAuth client for an issuer."""
     from authlib.integrations.requests_client import (  # type: ignore[import-untyped]  # noqa: PLC0415 - as above
         OAuth2Session,
     )
 
-    methods = metadata.get("token_endpoint_auth_methods_supported") or ["client_secret_basic"]
-    basic = "client_secret_basic" in methods
-    secret = "client_secret_basic" if basic else "client_secret_post"
     return OAuth2Session(
         issuer.client_id,
         issuer.client_secret or None,
-        token_endpoint_auth_method=secret if issuer.client_secret else "none",
+        token_endpoint_auth_method="client_secret_post" if issuer.client_secret else "none",
         scope=SCOPE,
         redirect_uri=back,
         code_challenge_method="S256",
     )
+
+
+def basic_credentials(issuer: Issuer, metadata: Mapping[str, Any]) -> tuple[str, str] | None:
+    """Return name and password for HTTP Basic, if the issuer takes it. Authlib escapes nothing."""
+    methods = metadata.get("token_endpoint_auth_methods_supported") or ["client_secret_basic"]
+    if not issuer.client_secret or "client_secret_basic" not in methods:
+        return None
+    name = issuer.client_id.translate(FORM_ESCAPES).replace(":", "%3A")
+    return name, issuer.client_secret.translate(FORM_ESCAPES)
 
 
 def exchange_code(
@@ -331,8 +339,9 @@ def fetch_tokens(
     metadata = fetch_metadata(issuer)
     endpoint = require_https(metadata.get("token_endpoint"), issuer)
     try:
-        answer = client(issuer, back, metadata).fetch_token(
+        answer = client(issuer, back).fetch_token(
             endpoint,
+            auth=basic_credentials(issuer, metadata),
             grant_type="authorization_code",
             code=code,
             code_verifier=attempt.verifier,

@@ -37,6 +37,14 @@ def test_somebody_whose_account_is_linked_comes_in(browser, session, kari, issue
     assert session.scalar(select(IssuerIdentity.last_used_at)) is not None
 
 
+@pytest.mark.parametrize("takes_basic", [True, False])
+def test_the_secret_arrives_as_it_was_set(browser, kari, issuer, takes_basic):
+    assert {"+", "%"} <= set(issuer.setting.client_secret)
+    issuer.takes_basic = takes_basic
+    come_back(browser, go_out(browser, issuer))
+    assert browser.response.location == "/desk"
+
+
 def test_one_comes_to_the_page_that_one_asked_for(browser, kari, issuer):
     browser.get("members.with_issuer", key="local", next="/account", expect=302)
     where = urlsplit(browser.response.location)
