@@ -18,8 +18,9 @@ if TYPE_CHECKING:
 #: What speaks of the recipient’s mailbox (RFC 3463): it is not there, has moved or is closed. Much
 #: that begins with 5.1 or 5.7 speaks of the sender, which is us.
 GONE = re.compile(r"5\d\d\s+(5\.1\.(1|2|3|6|10)|5\.2\.1)(?!\d)")
-#: What speaks of one address or one mailbox, so that the next letter may well be taken.
-OF_ONE_LETTER = re.compile(r"\d{3}\s+[45]\.(1\.(?![78]\b)|2\.)")
+#: What speaks of one address or one mailbox, so that the next letter may well be taken. With 5.1.0
+#: Postfix refuses a sender that it does not know.
+OF_ONE_LETTER = re.compile(r"\d{3}\s+[45]\.(1\.(?![078]\b)|2\.)")
 #: A sign-in is wanted, or passwords are no longer taken, which Microsoft 365 may say late.
 WANTS_SIGN_IN = re.compile(r"530|5\d\d\s+5\.7\.(30|139)(?!\d)")
 #: This machine: nobody else hears what is said to it.

@@ -141,6 +141,7 @@ def test_a_letter_without_an_answer_goes_again_as_the_same_one(postbox, post, wo
     [
         ("RCPT", "550 relay not permitted"),
         ("RCPT", "553 5.1.8 Sender address rejected"),
+        ("RCPT", "550 5.1.0 Sender address rejected: User unknown in virtual mailbox table"),
         ("MAIL", "550 5.1.7 Sender unknown"),
         ("text", "550 5.7.1 Not from you"),
     ],
