@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from email import message_from_string
 from email.headerregistry import Address
 from email.message import EmailMessage
-from email.policy import EmailPolicy
+from email.policy import SMTP
 from pathlib import Path
 from typing import NotRequired, TypedDict
 from urllib.parse import urlsplit
@@ -51,6 +51,8 @@ GIVEN_UP = (Job.name == SEND, Job.failed_at.is_not(None))
 HELD_BACK = "held back"
 #: Whom letters are from while the cluster has no address.
 NO_ADDRESS = "portal@localhost"
+#: Eight bits need the server's leave (RFC 6152), and a relay that recodes them breaks DKIM.
+SEVEN_BITS = SMTP.clone(cte_type="7bit")
 #: Words, and the address in the portal to which they lead.
 Link = tuple[Sentence, str]
 #: What may be a web address in a line, without the marks of the sentence behind it.
@@ -372,7 +374,7 @@ def as_message(
     row: OutgoingMail, sender: cluster.ClusterProfile | None, writer: Person | None = None
 ) -> EmailMessage:
     """Make the message that travels."""
-    message = EmailMessage()
+    message = EmailMessage(SEVEN_BITS)
     address = sender.sender_address if sender else ""
     message["From"] = mailbox(sender.name if sender else "", address or NO_ADDRESS)
     message["To"] = mailbox(row.recipient_name, row.recipient)
@@ -399,7 +401,7 @@ def fold_without_loss(message: EmailMessage) -> None:
     quoted name that is longer than a line loses its quotes, so it gets the longest line there is.
     """
     for length in (*range(78, 40, -1), 998):
-        message.policy = EmailPolicy(max_line_length=length)
+        message.policy = message.policy.clone(max_line_length=length)
         folded = "".join(message.policy.fold(name, value) for name, value in message.items())
         if message_from_string(folded, policy=message.policy).items() == message.items():
             return

@@ -184,6 +184,20 @@ def test_a_header_takes_no_second_line(inside, postbox, session):
     assert message["Subject"] == "Hello Bcc: everybody@example.org"
 
 
+def test_norwegian_letters_travel_in_seven_bits_and_keep_their_line_ends():
+    words = "Møte på Øvre Årdal\n" * 3
+    row = OutgoingMail(
+        recipient="kari@example.org", recipient_name="Kåre", subject="Møte", language="nb",
+        message_id="<one@example.org>", created_at=datetime.now(UTC), text=words, html=words,
+        calendar=f"BEGIN:VCALENDAR\r\nMETHOD:REQUEST\r\nSUMMARY:{'øå' * 15}\r\nEND:VCALENDAR\r\n",
+    )  # fmt: skip
+    sent = bytes(mail.as_message(row, None))
+    assert sent.isascii()
+    text, _html, calendar = message_from_bytes(sent, policy=policy.default).iter_parts()
+    assert text.get_content().splitlines() == words.splitlines()
+    assert calendar.get_content() == row.calendar
+
+
 def test_without_a_server_letters_are_laid_down_as_files(inside, session, tmp_path, app):
     folder = tmp_path / "mail"
     app.config["MAIL_FOLDER"], before = str(folder), app.config["MAIL_FOLDER"]
