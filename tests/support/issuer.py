@@ -117,6 +117,11 @@ class Issuer:
         basic = b64decode(authorization.removeprefix("Basic ")).decode().split(":", 1)
         return not in_form[1] and [*map(unquote_plus, basic)] == [CLIENT, SECRET]
 
+    def token_response(self, authorization: str, answers: dict[str, str]) -> dict[str, Any]:
+        if not self.knows_client(authorization, answers):
+            return {"error": "invalid_client"}
+        return self.token(answers) or {"error": "invalid_grant"}
+
     def token(self, answers: dict[str, str]) -> dict[str, Any] | None:
         """Exchange a code for tokens, once, if the PKCE verifier matches."""
         question = self.codes.pop(answers.get("code", ""), None)
@@ -160,10 +165,7 @@ def handler(issuer: Issuer) -> type[BaseHTTPRequestHandler]:
             sent = self.rfile.read(int(self.headers["Content-Length"])).decode()
             issuer.requests.append(self.path)
             answers = {name: value[0] for name, value in parse_qs(sent).items()}
-            if issuer.knows_client(self.headers.get("Authorization", ""), answers):
-                self.answer(issuer.token(answers) or {"error": "invalid_grant"})
-            else:
-                self.answer({"error": "invalid_client"})
+            self.answer(issuer.token_response(self.headers.get("Authorization", ""), answers))
 
         def answer(self, body: dict[str, Any]) -> None:
             fault, content = issuer.faults.get(urlsplit(self.path).path), json.dumps(body).encode()
