@@ -188,11 +188,13 @@ def test_norwegian_letters_travel_in_seven_bits_and_keep_their_line_ends():
     words = "Møte på Øvre Årdal\n" * 3
     row = OutgoingMail(
         recipient="kari@example.org", recipient_name="Kåre", subject="Møte", language="nb",
-        message_id="<one@example.org>", created_at=datetime.now(UTC), text=words, html=words,
+        message_id="<one@example.org>", created_at=datetime.now(UTC), text=words,
+        html="<p>Velkommen til møtet i kantinen</p>" * 9,
         calendar=f"BEGIN:VCALENDAR\r\nMETHOD:REQUEST\r\nSUMMARY:{'øå' * 15}\r\nEND:VCALENDAR\r\n",
     )  # fmt: skip
     sent = bytes(mail.as_message(row, None))
     assert sent.isascii()
+    assert max(map(len, sent.partition(b"\r\n\r\n")[2].splitlines())) == 76  # RFC 2045
     text, _html, calendar = message_from_bytes(sent, policy=policy.default).iter_parts()
     assert text.get_content().splitlines() == words.splitlines()
     assert calendar.get_content() == row.calendar
