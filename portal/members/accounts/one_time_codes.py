@@ -55,7 +55,8 @@ def is_readable(salt: str) -> bool:
 
 def provisioning_uri(secret: str, *, account: str, issuer: str) -> str:
     """Return the otpauth URI that the QR code holds."""
-    return TOTP(secret).provisioning_uri(name=account, issuer_name=issuer)
+    name = issuer.replace(":", "")  # a colon ends the issuer there, and some apps refuse a second
+    return TOTP(secret).provisioning_uri(name=account, issuer_name=name)
 
 
 def time_step(*, now: datetime) -> int:

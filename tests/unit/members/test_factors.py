@@ -22,6 +22,12 @@ def test_codes_are_those_of_the_standard(second, code):
     assert one_time_codes.step_of(code, RFC, now=moment) == second // 30
 
 
+def test_an_app_can_tell_the_account_from_a_cluster_with_a_colon_in_its_name():
+    uri = one_time_codes.provisioning_uri(RFC, account="kari@example.org", issuer="Media: Vest")
+    assert uri.startswith("otpauth://totp/Media%20Vest:kari%40example.org?")
+    assert uri.endswith("&issuer=Media%20Vest")
+
+
 @pytest.mark.parametrize(
     ("typed", "tidied"),
     [("123 456", "123456"), (" 123456 ", "123456"), ("12-34-56", "123456"),
