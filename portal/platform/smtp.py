@@ -18,9 +18,10 @@ if TYPE_CHECKING:
 #: What speaks of the recipient’s mailbox (RFC 3463): it is not there, has moved or is closed. Much
 #: that begins with 5.1 or 5.7 speaks of the sender, which is us.
 GONE = re.compile(r"5\d\d\s+(5\.1\.(1|2|3|6|10)|5\.2\.1)(?!\d)")
-#: What speaks of one address or one mailbox, so that the next letter may well be taken. With 5.1.0
-#: Postfix refuses a sender that it does not know.
-OF_ONE_LETTER = re.compile(r"\d{3}\s+[45]\.(1\.(?![078]\b)|2\.)")
+#: What speaks of one address or one mailbox, so that the next letter may well be taken.
+OF_ONE_LETTER = re.compile(r"\d{3}\s+[45]\.[12]\.")
+#: Those of them that speak of the sender: Postfix says 5.1.0, Microsoft 365 5.2.0 or 5.2.252.
+OF_SENDER = re.compile(r"\d{3}\s+([45]\.1\.[078]|5\.2\.(0|252))\b")
 #: A sign-in is wanted, or passwords are no longer taken, which Microsoft 365 may say late.
 WANTS_SIGN_IN = re.compile(r"530|5\d\d\s+5\.7\.(30|139)(?!\d)")
 #: This machine: nobody else hears what is said to it.
@@ -209,6 +210,6 @@ def fault_of(error: Exception, answer: str) -> MailFault | None:
         return None
     if not answer[:3].isdigit() or answer.startswith("421"):
         return MailFault.SILENT
-    if OF_ONE_LETTER.match(answer):
+    if OF_ONE_LETTER.match(answer) and not OF_SENDER.match(answer):
         return None
     return MailFault.DELAY if answer.startswith("4") else MailFault.REFUSAL

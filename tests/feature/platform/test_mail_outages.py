@@ -144,6 +144,8 @@ def test_a_letter_without_an_answer_goes_again_as_the_same_one(postbox, post, wo
         ("RCPT", "550 5.1.0 Sender address rejected: User unknown in virtual mailbox table"),
         ("MAIL", "550 5.1.7 Sender unknown"),
         ("text", "550 5.7.1 Not from you"),
+        ("text", "554 5.2.0 STOREDRV.Submission.Exception:SendAsDeniedException"),
+        ("text", "554 5.2.252 SendAsDenied; not allowed to send as that address"),
     ],
 )
 def test_a_server_that_refuses_us_is_left_alone_and_marks_nobody(
