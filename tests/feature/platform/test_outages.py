@@ -28,7 +28,7 @@ LONG = {
 
 
 @pytest.fixture
-def fill_disk(app, dialect) -> Iterator[Callable[..., None]]:
+def fill_disk(app, session, dialect) -> Iterator[Callable[..., None]]:
     """Let the database grow no more, or let it grow again: `fill_disk(full=False)`."""
     if dialect != "sqlite":
         pytest.skip("SQLite alone can be told how large its file may be")
@@ -45,6 +45,7 @@ def fill_disk(app, dialect) -> Iterator[Callable[..., None]]:
     event.listen(engine, "checkout", limit)
     yield fill
     event.remove(engine, "checkout", limit)
+    session.close()  # a connection in use would stay open
     engine.dispose()  # its connections keep their limit
 
 
