@@ -174,14 +174,12 @@ def waits_for_history(*, actor: Actor, now: datetime) -> ColumnElement[bool]:
         Organisation.id.in_(at_events.union(select(AidHold.organisation_id)))
     )
     together = ledger.counted_with_each(asking, on=cluster.today(now=now))
-    unknown = (
-        select(together.c.id)
-        .join(Organisation, Organisation.id == together.c.id)
-        .where(
-            or_(together.c.id != together.c.asks, together.c.asks.in_(at_events)),
-            ~exists().where(AidHistory.organisation_id == together.c.id),
-            Organisation.merged_into_id.is_(None),
-            actor.is_outside(Organisation.id),
-        )
+    # Given a join, newer versions of SQLite read through all organisations.
+    merged = Organisation.id == together.c.id, Organisation.merged_into_id.is_not(None)
+    unknown = select(together.c.id).where(
+        or_(together.c.id != together.c.asks, together.c.asks.in_(at_events)),
+        ~exists().where(AidHistory.organisation_id == together.c.id),
+        ~exists().where(*merged),
+        together.c.id.not_in(actor.own_ids),
     )
     return unknown.exists()

@@ -43,6 +43,15 @@ def test_so_is_the_owner_of_one_that_has_an_offer(session, make, desk):
     assert HISTORY not in desk()
 
 
+def test_nobody_asks_about_a_company_that_was_merged_away(make, desk, stand):
+    company = make.Organisation()
+    make.delegate(stand, "requested", organisation=company)
+    make.AidHistory(organisation_id=company.id)
+    owner = make.Organisation(merged_into_id=company.id)
+    make.ControlLink(parent=owner, child=company, state=LinkState.CONFIRMED, judged_at=days(-1))
+    assert HISTORY not in desk()
+
+
 def test_a_rate_is_asked_for_while_a_ticket_is_aid(desk, stand):
     assert RATE in desk()
     stand.aid_ore = stand.aid_scheme = None
