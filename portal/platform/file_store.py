@@ -146,7 +146,7 @@ def delete(key: str) -> None:
 
 
 def list_keys(source: "ObjectStore") -> Iterator[str]:
-    """Name the files of a store. None is empty: that is how a bucket lists a folder."""
+    """Name the files of a store, but for empty ones: that is how a bucket lists a folder."""
     return (meta["path"] for batch in source.list() for meta in batch if meta["size"])
 
 
@@ -174,7 +174,7 @@ def open_store(address: str, endpoint: str, *, patient: bool = False) -> "Object
     return S3Store(
         parts.netloc,
         **options,
-        # Not every store has it, and it misses without a word where the endpoint names the bucket.
+        # Some stores lack it, and it silently deletes nothing where the endpoint names the bucket.
         disable_bulk_delete=True,
         client_options={
             "allow_http": endpoint.startswith("http://"),

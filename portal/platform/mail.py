@@ -51,7 +51,7 @@ GIVEN_UP = (Job.name == SEND, Job.failed_at.is_not(None))
 HELD_BACK = "held back"
 #: Whom letters are from while the cluster has no address.
 NO_ADDRESS = "portal@localhost"
-#: Eight bits need the server's leave (RFC 6152), and a relay that recodes them breaks DKIM.
+#: Not every server takes eight bits (RFC 6152), and a relay that recodes them breaks DKIM.
 SEVEN_BITS = SMTP.clone(cte_type="7bit", max_line_length=76)
 #: Words, and the address in the portal to which they lead.
 Link = tuple[Sentence, str]

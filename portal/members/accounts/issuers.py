@@ -66,7 +66,8 @@ CLIENT_ADVICE = N_(
 )
 #: What an issuer answers to a wrong client id or secret (RFC 6749, section 5.2).
 CLIENT_ERRORS = ("invalid_client", "unauthorized_client")
-#: Issuers decode HTTP Basic as a form (RFC 6749, section 2.3.1). Some do not, so the rest stays.
+#: Issuers decode HTTP Basic as a form (RFC 6749, section 2.3.1). Not all do, so only the characters
+#: that decoding would change are escaped.
 FORM_ESCAPES = str.maketrans({"%": "%25", "+": "%2B"})
 
 log = logging.getLogger("portal.issuers")
