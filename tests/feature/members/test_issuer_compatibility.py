@@ -1,5 +1,7 @@
 """Issuers as their documents say, and as they are on a bad day."""
 
+from dataclasses import replace
+
 import pytest
 from sqlalchemy import func, select
 
@@ -23,8 +25,7 @@ def tenant(app, issuer, monkeypatch, session, kari):
     """Let the settings name a tenant, and link Kari's account of tenant NUMBER."""
 
     def named(name):
-        setting = {"key": "local", "name": "Local ID", "client_id": "portal"}
-        setting = Issuer(url=f"{issuer.url}/{name}/v2.0", client_secret="s", **setting)
+        setting = replace(issuer.setting, url=f"{issuer.url}/{name}/v2.0")
         monkeypatch.setitem(app.config, "ISSUERS", {"local": setting})
         at = f"{issuer.url}/{NUMBER}/v2.0"
         session.scalars(select(IssuerIdentity)).one().issuer = at
