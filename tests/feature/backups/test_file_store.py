@@ -42,6 +42,13 @@ def test_a_file_deleted_during_a_backup_is_told_too(lived_in, tmp_path, monkeypa
     assert "and 0 files to" in said
 
 
+def use_bucket(app, endpoint, monkeypatch):
+    for name, value in KEYS.items():
+        monkeypatch.setenv(name, value)
+    monkeypatch.setitem(app.config, "FILES_URL", "s3://cluster-files")
+    monkeypatch.setitem(app.config, "S3_ENDPOINT", endpoint)
+
+
 @pytest.mark.parametrize("command", ["backup", "restore"])
 def test_a_store_that_does_not_answer_is_one_sentence(
     lived_in, opened, dialect, tmp_path, monkeypatch, command
@@ -52,10 +59,7 @@ def test_a_store_that_does_not_answer_is_one_sentence(
         run(lived_in, "backup", file)
         app = opened(dialect)
     before = everything(app)
-    for name, value in KEYS.items():
-        monkeypatch.setenv(name, value)
-    monkeypatch.setitem(app.config, "FILES_URL", "s3://cluster-files")
-    monkeypatch.setitem(app.config, "S3_ENDPOINT", "http://127.0.0.1:1")
+    use_bucket(app, "http://127.0.0.1:1", monkeypatch)
     said = refuse(app, command, file)
     assert said.splitlines()[-1].startswith("Error: The file store does not answer (Generic S3 ")
     if command == "restore":
@@ -70,24 +74,18 @@ def test_a_missing_bucket_is_named(lived_in, opened, dialect, tmp_path, monkeypa
     if command == "restore":
         run(lived_in, "backup", file)
         app = opened(dialect)
-    for name, value in KEYS.items():
-        monkeypatch.setenv(name, value)
     with bucket() as server:
         server.mode = "missing"
-        monkeypatch.setitem(app.config, "FILES_URL", "s3://cluster-flies")
-        monkeypatch.setitem(app.config, "S3_ENDPOINT", server.address)
+        use_bucket(app, server.address, monkeypatch)
         assert file_store.NO_BUCKET in refuse(app, command, file)
 
 
 def test_a_store_that_refuses_is_quoted_without_the_rest_of_its_answer(
     lived_in, tmp_path, monkeypatch
 ):
-    for name, value in KEYS.items():
-        monkeypatch.setenv(name, value)
     with bucket() as server:
         server.mode = "elsewhere"
-        monkeypatch.setitem(lived_in.config, "FILES_URL", "s3://cluster-files")
-        monkeypatch.setitem(lived_in.config, "S3_ENDPOINT", server.address)
+        use_bucket(lived_in, server.address, monkeypatch)
         said = refuse(lived_in, "backup", tmp_path / "backup.tar.gz")
     assert said.endswith("400 Bad Request: The region is wrong; expecting 'eu-north-1'.).\n")
     assert "the-key" not in said
