@@ -25,7 +25,7 @@ from portal.models import Actor
 from portal.models.base import Moment, PersonName
 from portal.web.panels import DeskItem
 
-#: A desk shows no more of one kind.
+#: A desk shows no more of one kind: the oldest, unless the kind has an order of its own.
 MOST = 30
 #: What a row may hold, by name; what a subject leaves out is empty.
 TYPES: dict[str, Any] = {
@@ -94,7 +94,7 @@ def desk_lines(*, actor: Actor, now: datetime) -> Iterator[DeskItem]:
     for part in PARTS.values():
         rows = part.rows(actor=actor, now=now)
         if rows is not None:
-            some = rows.limit(MOST).subquery()
+            some = rows.order_by("at", "slug", "id").limit(MOST).subquery()
             selects.append(select(literal(part.key).label("part"), *some.c))
     if selects:
         for row in db.session.execute(union_all(*selects)):

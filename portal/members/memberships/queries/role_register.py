@@ -83,5 +83,5 @@ def staff(day: date, mark: str | None) -> PageOfRows:
 
 def grants_for_export(day: date) -> Sequence[Row[UUID, datetime, str, StaffRole]]:
     """Return who had a role in the staff on a day for a spreadsheet."""
-    rows = select_grants(day).order_by(StaffGrant.starts_at)
+    rows = select_grants(day).order_by(StaffGrant.starts_at, Person.name_key, StaffGrant.id)
     return fetch_for_file(rows)

@@ -112,7 +112,8 @@ def consents(*, actor: Actor) -> Sequence[ResultRow]:
         .join(PageRevision, PageRevision.id == ConsentEvent.revision_id)
         .where(ConsentEvent.person_id == actor.id)
     )  # fmt: skip
-    return db.session.execute(rows.order_by(ConsentEvent.at.desc()).limit(50)).all()
+    newest_first = rows.order_by(ConsentEvent.at.desc(), PageRevision.page_key)
+    return db.session.execute(newest_first.limit(50)).all()
 
 
 def accepted_text(id: UUID, *, actor: Actor) -> PageRevision:

@@ -1,7 +1,10 @@
 """On whose desk a meeting or a proposal stands when its usual people cannot see to it."""
 
+import re
+
 import pytest
 
+from portal.governance import desk_query
 from portal.models import BodyKind, BodyMeetingState, Presence, SeatRole
 from tests.factories.base import days
 
@@ -40,6 +43,17 @@ def test_the_office_sees_to_the_minutes_of_a_body_that_nobody_leads(
     assert "Annual meeting" not in office.get("site.desk").text
     make.Recusal(item=meeting.items[0], person=secretary)
     assert "Annual meeting" in office.get("site.desk").text
+
+
+@pytest.mark.both_databases
+def test_of_more_meetings_than_a_desk_shows_it_has_the_oldest(office, make, board, monkeypatch):
+    monkeypatch.setattr(desk_query, "MOST", 2)
+    for ago in (3, 40, 1, 20, 2):
+        make.BodyMeeting(
+            body=board, title=f"{ago} days ago", starts_at=days(-ago), state=BodyMeetingState.HELD
+        )
+    desk = office.get("site.desk").text
+    assert re.findall(r"Write the minutes: (\d+) days ago", desk) == ["40", "20"]
 
 
 @pytest.mark.both_databases
