@@ -67,4 +67,5 @@ def verdicts(session, row):
     rows = select(ImportRow.number, ImportRow.verdict).where(
         ImportRow.import_id == row.id, ImportRow.number > row.header
     )
-    return {number: verdict and str(verdict) for number, verdict in session.execute(rows)}
+    in_order = session.execute(rows.order_by(ImportRow.number))
+    return {number: verdict and str(verdict) for number, verdict in in_order}

@@ -100,8 +100,8 @@ def test_members_are_told_of_each_item_that_they_decide_too(browser, meeting, ch
         item = {"title": title, "purpose": "decide"}
         browser.fill("governance.add_item", item, id=meeting.id)
     work()
-    told = [letter.text for letter in mails()]
-    assert [("Statutes" in text, "Fees" in text) for text in told] == [(True, False), (False, True)]
+    told = [("Statutes" in letter.text, "Fees" in letter.text) for letter in mails()]
+    assert sorted(told) == [(False, True), (True, False)]
 
 
 def test_nobody_is_called_to_what_was_cancelled_meanwhile(

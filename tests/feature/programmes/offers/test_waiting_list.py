@@ -64,8 +64,8 @@ def test_passing_over_the_next_takes_a_reason_that_stays_with_the_team(
     assert second.state is ApplicationState.WAITLISTED
     browser.fill("programmes.promote", {"reason": "Aurora is on leave."}, id=second.id)
     assert second.state is ApplicationState.OFFERED
-    events = session.execute(select(AuditEvent.action, AuditEvent.internal, AuditEvent.note))
-    assert [tuple(event) for event in events] == [
+    events = select(AuditEvent.action, AuditEvent.internal, AuditEvent.note)
+    assert [tuple(event) for event in session.execute(events.order_by(AuditEvent.seq))] == [
         ("application.offered", False, ""),
         ("application.out_of_turn", True, "Aurora is on leave."),
     ]
