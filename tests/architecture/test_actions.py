@@ -77,7 +77,7 @@ def is_refused_and_leaves_nothing(sample: SamplePortal, row: Row) -> None:
 
 
 def is_done_and_told(sample: SamplePortal, row: Row, asked: list[str], *, kind: str) -> None:
-    """Fail when a deed is not done, leaves no line in the audit, or takes what it did not ask."""
+    """Fail when a deed is not done, is not audited, takes what it did not ask, or leads astray."""
     unasked = dict.fromkeys(COLUMNS - {*asked, *OF_FORMS}, str(MARK))
     earlier = sample.new_audit_lines()
     response = sample.post(sample.path_of(row), sample.resolve(row.to.body) | unasked, kind=kind)
@@ -87,6 +87,9 @@ def is_done_and_told(sample: SamplePortal, row: Row, asked: list[str], *, kind: 
     written = str(sample.changed_rows())
     assert str(MARK) not in written
     assert MARK.hex not in written
+    path, _, anchor = (response.location or "").partition("#")
+    if anchor:
+        assert f' id="{anchor}"' in sample.open("GET", path, kind=kind).text, "its anchor is there"
 
 
 def takes_anything(sample: SamplePortal, row: Row, names: list[str], *, kind: str) -> None:

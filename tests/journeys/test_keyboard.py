@@ -1,5 +1,7 @@
 """Nobody needs a mouse: signing in, writing, confirming, by the keys alone and with a focus."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -59,6 +61,16 @@ def test_the_first_key_leads_past_the_menu(db_session, visitor):
     expect(visitor.page.locator("main")).to_be_focused()
 
 
+def test_the_keys_reach_first_what_a_phone_shows_first(db_session, make, visitor):
+    call = make.Call(text_en="Read [the terms](/pages/terms).", text_nb="Les [dem](/pages/terms).")
+    db_session.commit()
+    for width, is_aside_first in ((360, True), (1280, False)):
+        visitor.page.set_viewport_size({"width": width, "height": 800})
+        visitor.go(f"/programmes/calls/{call.slug}")
+        tab_to(visitor, ".grid--two a")
+        assert visitor.page.locator("aside :focus").count() == is_aside_first
+
+
 def test_what_is_wrong_is_where_the_reader_lands(db_session, visitor):
     visitor.go("/sign-up")
     visitor.press("Open an account")
@@ -109,8 +121,27 @@ def test_without_script_a_page_of_its_own_asks_first(db_session, terms, visitors
     visitor.press("Remove")
     visitor.sees("Remove this term?")
     assert terms_left(db_session) == 1
-    visitor.press("Remove")
+    tab_to(visitor, "main form button")
+    expect(visitor.page.locator(":focus")).to_contain_text(re.compile("five years|fem år"))
+    enter(visitor)
     assert terms_left(db_session) == 0
+
+
+def test_the_page_and_the_keys_go_on_at_a_row_that_was_moved(db_session, make, terms, visitor):
+    call_id = db_session.query(Criterion).one().call_id
+    for position in range(2, 15):
+        last = make.Criterion(call_id=call_id, position=position)
+    db_session.commit()
+    visitor.sign_in(EMAIL)
+    visitor.go(terms)
+    row = visitor.page.locator(f"[id='{last.id}']")
+    row.get_by_role("button").first.focus()
+    for below in (1, 2):
+        enter(visitor)
+        expect(row).to_be_in_viewport()
+        expect(row.locator("~ li")).to_have_count(below)
+        visitor.page.keyboard.press("Tab")
+        expect(row.get_by_role("button").first).to_be_focused()
 
 
 def terms_left(session) -> int:

@@ -150,7 +150,10 @@ class Visitor:
         self.taps += 1
 
     def button(self, label: str, **gaps: object) -> Locator:
-        return self.page.get_by_role("button", name=self.t(label, **gaps), exact=True)
+        """Find buttons by the words that they show: those in rows also name their row, unseen."""
+        text, buttons = self.t(label, **gaps), self.page.get_by_role("button")
+        in_row = buttons.and_(self.page.locator(f':text-is("{text}")'))
+        return self.page.get_by_role("button", name=text, exact=True).or_(in_row)
 
     def press(self, label: str, **gaps: object) -> None:
         """Press a button that leads to another page."""
@@ -173,9 +176,9 @@ class Visitor:
         self.check_page()
 
     def follow_first(self, place: str) -> None:
-        """Follow the first link that matches a CSS selector."""
+        """Follow the first visible link that matches a CSS selector."""
         with self.page.expect_navigation():
-            self.page.locator(place).first.click()
+            self.page.locator(place).filter(visible=True).first.click()
         self.check_page()
 
     def fill(self, label: str, text: str) -> None:

@@ -31,6 +31,8 @@ def check_page(html: str, language: str) -> None:
     ids = page.xpath("//@id")
     assert sorted(id for id in ids if ids.count(id) > 1) == [], "ids are unique"
     check_labels(page)
+    check_reading_order(page)
+    check_row_buttons(page)
     check_forms(page)
     check_dates(page)
 
@@ -61,6 +63,17 @@ def check_labels(page: HtmlElement) -> None:
     for box in page.xpath("//input[not(@type = 'hidden')] | //select | //textarea"):
         named = box.get("aria-label") or box.get("aria-labelledby") or box.get("id") in labelled
         assert named, f"{tostring(box)} has a label"
+
+
+def check_reading_order(page: HtmlElement) -> None:
+    """Fail when the column that is to come first on a phone is not first in the markup."""
+    assert all(column.getprevious() is None for column in page.find_class("first-small"))
+
+
+def check_row_buttons(page: HtmlElement) -> None:
+    """Fail when rows repeat a button that does not tell a screen reader which row it is for."""
+    bare = page.xpath("//main//*[self::li or self::tr]//form/button[not(span)]/text()")
+    assert len(bare) == len(set(bare)), f"give `about` to the repeated buttons of {bare}"
 
 
 def check_forms(page: HtmlElement) -> None:

@@ -104,7 +104,7 @@ def remove_ticket(ticket: TicketType) -> ResponseReturnValue:
 def raise_quota(quota: Quota) -> ResponseReturnValue:
     """Put a quota one place further up."""
     service.move_part(quota, up=True, actor=current_actor(), now=request_time())
-    return redirect_to_tickets(quota.event)
+    return redirect(url_for(".manage_event", slug=quota.event.slug, _anchor=str(quota.id)))
 
 
 @bp.post("/tickets/<uuid:id>/raise")
@@ -112,4 +112,4 @@ def raise_quota(quota: Quota) -> ResponseReturnValue:
 def raise_ticket(ticket: TicketType) -> ResponseReturnValue:
     """Put a ticket one place further up."""
     service.move_part(ticket, up=True, actor=current_actor(), now=request_time())
-    return redirect_to_tickets(ticket.event)
+    return redirect(url_for(".manage_event", slug=ticket.event.slug, _anchor=str(ticket.id)))

@@ -139,7 +139,7 @@ def remove_criterion(criterion: Criterion) -> ResponseReturnValue:
 def raise_criterion(criterion: Criterion) -> ResponseReturnValue:
     """Put a term one place earlier."""
     service.move_criterion(criterion, up=True, actor=current_actor(), now=request_time())
-    return redirect(url_for(".criteria", id=criterion.call_id))
+    return redirect(url_for(".criteria", id=criterion.call_id, _anchor=str(criterion.id)))
 
 
 @bp.post("/manage/criteria/<uuid:id>/down")
@@ -147,7 +147,7 @@ def raise_criterion(criterion: Criterion) -> ResponseReturnValue:
 def lower_criterion(criterion: Criterion) -> ResponseReturnValue:
     """Put a term one place later."""
     service.move_criterion(criterion, up=False, actor=current_actor(), now=request_time())
-    return redirect(url_for(".criteria", id=criterion.call_id))
+    return redirect(url_for(".criteria", id=criterion.call_id, _anchor=str(criterion.id)))
 
 
 @bp.route("/manage/calls/<uuid:id>/preview", methods=["GET", "POST"])

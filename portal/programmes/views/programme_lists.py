@@ -105,7 +105,8 @@ def edit_start_requirement(
 def raise_start_requirement(requirement: StartRequirement) -> ResponseReturnValue:
     """Put something that companies owe one place earlier."""
     start_service.raise_requirement(requirement, actor=current_actor(), now=request_time())
-    return redirect(url_for(".start_requirements", id=requirement.programme_id))
+    row = str(requirement.id)
+    return redirect(url_for(".start_requirements", id=requirement.programme_id, _anchor=row))
 
 
 @bp.post("/manage/requirements/<uuid:id>/remove")

@@ -63,7 +63,7 @@ def edit_section(section: Section, form: EditSectionForm) -> ResponseReturnValue
 def raise_section(section: Section) -> ResponseReturnValue:
     """Put a page one place earlier."""
     service.move_section(section, up=True, actor=current_actor(), now=request_time())
-    return redirect(url_for(".questions", id=section.form.call_id))
+    return redirect(url_for(".questions", id=section.form.call_id, _anchor=str(section.id)))
 
 
 @bp.post("/manage/sections/<uuid:id>/down")
@@ -71,7 +71,7 @@ def raise_section(section: Section) -> ResponseReturnValue:
 def lower_section(section: Section) -> ResponseReturnValue:
     """Put a page one place later."""
     service.move_section(section, up=False, actor=current_actor(), now=request_time())
-    return redirect(url_for(".questions", id=section.form.call_id))
+    return redirect(url_for(".questions", id=section.form.call_id, _anchor=str(section.id)))
 
 
 @bp.post("/manage/sections/<uuid:id>/remove")
@@ -116,7 +116,7 @@ def raise_question(question: Question) -> ResponseReturnValue:
     """Put a question one place earlier."""
     call_id = question.section.form.call_id
     service.move_question(question, up=True, actor=current_actor(), now=request_time())
-    return redirect(url_for(".questions", id=call_id))
+    return redirect(url_for(".questions", id=call_id, _anchor=str(question.id)))
 
 
 @bp.post("/manage/questions/<uuid:id>/down")
@@ -125,7 +125,7 @@ def lower_question(question: Question) -> ResponseReturnValue:
     """Put a question one place later."""
     call_id = question.section.form.call_id
     service.move_question(question, up=False, actor=current_actor(), now=request_time())
-    return redirect(url_for(".questions", id=call_id))
+    return redirect(url_for(".questions", id=call_id, _anchor=str(question.id)))
 
 
 @bp.post("/manage/questions/<uuid:id>/remove")

@@ -67,7 +67,7 @@ def remove_stage(stage: CallStage) -> ResponseReturnValue:
 def raise_stage(stage: CallStage) -> ResponseReturnValue:
     """Put a stage one place earlier."""
     service.move_stage(stage, up=True, actor=current_actor(), now=request_time())
-    return redirect(url_for(".stages", id=stage.call_id))
+    return redirect(url_for(".stages", id=stage.call_id, _anchor=str(stage.id)))
 
 
 @bp.post("/manage/stages/<uuid:id>/down")
@@ -75,7 +75,7 @@ def raise_stage(stage: CallStage) -> ResponseReturnValue:
 def lower_stage(stage: CallStage) -> ResponseReturnValue:
     """Put a stage one place later."""
     service.move_stage(stage, up=False, actor=current_actor(), now=request_time())
-    return redirect(url_for(".stages", id=stage.call_id))
+    return redirect(url_for(".stages", id=stage.call_id, _anchor=str(stage.id)))
 
 
 @bp.route("/manage/stages/<uuid:id>/criteria", methods=["GET", "POST"])
@@ -121,7 +121,7 @@ def remove_scored(criterion: RubricCriterion) -> ResponseReturnValue:
 def raise_scored(criterion: RubricCriterion) -> ResponseReturnValue:
     """Put what is scored one place earlier."""
     criteria.move_criterion(criterion, up=True, actor=current_actor(), now=request_time())
-    return redirect(url_for(".rubric", id=criterion.stage_id))
+    return redirect(url_for(".rubric", id=criterion.stage_id, _anchor=str(criterion.id)))
 
 
 @bp.post("/manage/scored/<uuid:id>/down")
@@ -129,4 +129,4 @@ def raise_scored(criterion: RubricCriterion) -> ResponseReturnValue:
 def lower_scored(criterion: RubricCriterion) -> ResponseReturnValue:
     """Put what is scored one place later."""
     criteria.move_criterion(criterion, up=False, actor=current_actor(), now=request_time())
-    return redirect(url_for(".rubric", id=criterion.stage_id))
+    return redirect(url_for(".rubric", id=criterion.stage_id, _anchor=str(criterion.id)))

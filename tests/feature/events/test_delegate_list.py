@@ -102,7 +102,7 @@ def test_the_list_is_filtered_by_ticket(browser, delegates, team):
 @pytest.mark.both_databases
 def test_the_numbers_stand_against_the_quotas(browser, delegates, team):
     page = browser.get("events.delegates", slug="ibc")
-    stand = page.select_one(".grid .panel").get_text(" ", strip=True)
+    stand = page.select_one(".grid--three .panel").get_text(" ", strip=True)
     assert "Stand" in stand
     assert "2 of 3" in stand
     assert "Waiting: 0. Awaiting approval: 1. Offered: 1." in stand

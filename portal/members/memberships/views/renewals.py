@@ -154,7 +154,7 @@ def discard_renewals(run: RenewalRun, form: Form) -> ResponseReturnValue:
 def leave_out(line: RenewalLine, form: Form) -> ResponseReturnValue:
     """Leave a member out of a run by hand."""
     renewals_service.leave_out(line, out=True, actor=current_actor(), now=request_time())
-    return redirect_to_lines(line.run)
+    return redirect_to_line(line)
 
 
 @bp.post("/admin/renewals/<uuid:id>/lines/<uuid:line_id>/take-in")
@@ -162,10 +162,10 @@ def leave_out(line: RenewalLine, form: Form) -> ResponseReturnValue:
 def take_in(line: RenewalLine, form: Form) -> ResponseReturnValue:
     """Take a member that was left out by hand into a run again."""
     renewals_service.leave_out(line, out=False, actor=current_actor(), now=request_time())
-    return redirect_to_lines(line.run)
+    return redirect_to_line(line)
 
 
-def redirect_to_lines(run: RenewalRun) -> ResponseReturnValue:
-    """Go back to the page of a run's lines on which a button was pressed."""
-    show, mark = request.args.get("show"), request.args.get("mark")
-    return redirect(url_for(".renewal_run", id=run.id, show=show, mark=mark))
+def redirect_to_line(line: RenewalLine) -> ResponseReturnValue:
+    """Go back to the line of a run at which a button was pressed."""
+    show, mark, row = request.args.get("show"), request.args.get("mark"), str(line.id)
+    return redirect(url_for(".renewal_run", id=line.run_id, show=show, mark=mark, _anchor=row))

@@ -205,7 +205,7 @@ def test_a_stage_that_was_reached_is_not_offered_another_place(browser, make, si
     for later in (1, 2):
         make.CallStage(call=read.stage.call, position=read.stage.position + later)
     rows = browser.get("programmes.stages", id=read.stage.call_id).select("main .rows li")
-    buttons = [[each.text.strip() for each in row.select("button")] for row in rows]
+    buttons = [[each.contents[0] for each in row.select("button")] for row in rows]
     assert buttons == [[], ["Down", "Remove"], ["Up", "Remove"]]
     assert "It stays where it is." in rows[0].text
     page = browser.send("programmes.remove_stage", id=read.stage.id, expect=409)
