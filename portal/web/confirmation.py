@@ -8,7 +8,7 @@ from flask import Response, make_response, render_template, request
 
 from portal.web.referrer import came_from
 
-QUESTION, LABEL, TONE = "ask_question", "ask_label", "ask_tone"
+QUESTION, ABOUT, LABEL, TONE = "ask_question", "ask_about", "ask_label", "ask_tone"
 
 
 def is_asked_for() -> bool:
@@ -19,11 +19,12 @@ def is_asked_for() -> bool:
 def ask() -> Response:
     """Show the question, with all that was sent, to be sent again without it."""
     sent = request.form.items(multi=True)
-    carried = [each for each in sent if each[0] not in {QUESTION, LABEL, TONE, "csrf_token"}]
+    carried = [each for each in sent if each[0] not in {QUESTION, ABOUT, LABEL, TONE, "csrf_token"}]
     back = came_from()
     page = render_template(
         "components/confirmation.html",
         question=request.form[QUESTION],
+        about=request.form.get(ABOUT, ""),
         label=request.form.get(LABEL, ""),
         tone="danger" if request.form.get(TONE) == "danger" else "primary",
         carried=carried,

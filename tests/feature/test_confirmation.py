@@ -25,7 +25,8 @@ def press_remove(browser, terms):
 def test_the_first_click_asks_and_the_second_does_it(browser, session, make, terms):
     browser.sign_in(make.staff("programmes"))
     address, page = press_remove(browser, terms)
-    assert "Remove this term?" in page.text
+    said = [each.text for each in page.select("main p, main button")]
+    assert said == ["Remove this term?", "Younger than five years", "Remove"]
     assert session.scalar(select(func.count(Criterion.id))) == 1
     assert page.select_one("main a.btn")["href"] == "/"
     answers = filled_in(page.select_one("main form"))

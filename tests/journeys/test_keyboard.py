@@ -99,6 +99,7 @@ def test_a_question_before_a_deed_is_answered_by_keys(db_session, terms, visitor
     tab_to(visitor, remove)
     page.keyboard.press("Enter")
     visitor.says(asked, "Remove this term?")
+    expect(asked).to_have_accessible_description(re.compile("five years|fem år"))
     expect(asked.get_by_role("button", name=visitor.t("No, go back"))).to_be_focused()
     visitor.check_page()
     page.keyboard.press("Escape")
@@ -121,9 +122,7 @@ def test_without_script_a_page_of_its_own_asks_first(db_session, terms, visitors
     visitor.press("Remove")
     visitor.sees("Remove this term?")
     assert terms_left(db_session) == 1
-    tab_to(visitor, "main form button")
-    expect(visitor.page.locator(":focus")).to_contain_text(re.compile("five years|fem år"))
-    enter(visitor)
+    visitor.press("Remove")
     assert terms_left(db_session) == 0
 
 

@@ -103,8 +103,8 @@ def test_a_passkey_from_the_first_to_the_last(at_home, make, session, credential
     arrive(visitor, "/desk")
 
     visitor.go("/account/security")
-    remove = f"{visitor.t('Remove')} Phone"
-    visitor.page.get_by_role("button", name=remove).click()
+    remove = visitor.t("Remove")
+    visitor.page.get_by_role("button", name=f"{remove} Phone").click()
     visitor.page.get_by_role("dialog").get_by_role("button", name=remove).click()
     visitor.page.wait_for_load_state()
     assert visitor.page.locator("main strong", has_text="Phone").count() == 0

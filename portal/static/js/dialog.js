@@ -22,12 +22,19 @@ function ask(form, pressed) {
   question.id = "confirm-question";
   question.textContent = form.dataset.confirm;
   dialog.setAttribute("aria-labelledby", question.id);
-  const yes = button(pressed ? pressed.textContent : "OK", pressed ? pressed.className : "btn btn-primary");
+  const yes = button(form.elements.ask_label.value, pressed ? pressed.className : "btn btn-primary");
   const no = button(form.dataset.cancel, "btn btn-plain");
   const row = document.createElement("div");
   row.className = "buttons";
   row.append(yes, no);
   dialog.append(question, row);
+  if (form.elements.ask_about) {
+    const about = document.createElement("p");
+    about.id = "confirm-about";
+    about.textContent = form.elements.ask_about.value;
+    dialog.setAttribute("aria-describedby", about.id);
+    question.after(about);
+  }
   document.body.append(dialog);
   yes.classList.remove("btn-small");
   yes.addEventListener("click", () => {

@@ -113,7 +113,7 @@ def test_a_title_in_the_other_language_is_plain_text_where_a_button_asks_first(
     )  # fmt: skip
     browser.sign_in(team)
     page = browser.get("programmes.start_requirements", id=cohort.programme_id)
-    assert page.select_one("[name=ask_label]")["value"] == "Remove Nøkkel til kontoret"
+    assert page.select_one("[name=ask_about]")["value"] == "Nøkkel til kontoret"
 
 
 def test_all_who_are_ready_begin_at_once(browser, make, team, cohort, place, founder):
