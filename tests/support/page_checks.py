@@ -72,8 +72,10 @@ def check_reading_order(page: HtmlElement) -> None:
 
 def check_row_buttons(page: HtmlElement) -> None:
     """Fail when rows repeat a button that does not tell a screen reader which row it is for."""
-    bare = page.xpath("//main//*[self::li or self::tr]//form/button[not(span)]/text()")
-    assert len(bare) == len(set(bare)), f"give `about` to the repeated buttons of {bare}"
+    rows = "//main//*[self::li or self::tr]"
+    buttons = f"{rows}//form/button | {rows}//a[contains(@class, 'btn')]"
+    bare = page.xpath(f"({buttons})[not(span or @aria-label)]/text()")
+    assert len(bare) == len(set(bare)), f"name the row in the repeated buttons of {bare}"
 
 
 def check_forms(page: HtmlElement) -> None:
