@@ -360,7 +360,8 @@ def satisfaction_answers(at: AsOf) -> Reading:
     since = months_after(at.today, -YEARLY_MONTHS)
     last = years[-1] if years and years[-1].closed_on >= since else None
     if last is None:
-        return Reading(value=None, counted=rows)
+        too_old = ListedRow(name="", about=N_("The members were last asked over 15 months ago"))
+        return Reading(value=None, counted=rows, missing=[too_old] if years else [])
     mean = half_up(float(last.mean or 0) * 10) / 10
     return Reading(
         value=percent(last.answered, last.asked),

@@ -90,6 +90,11 @@ def needs_signature(request: HelpRequest, quantity: int) -> bool:
     return costs and not (request.binding and quantity <= request.quantity)
 
 
+def was_offered(request: HelpRequest) -> bool:
+    """Tell whether the yes to a request went to those who bind the company, for them to take."""
+    return request.agreed is not None and needs_signature(request, request.agreed)
+
+
 def too_many(item: CatalogueItem, quantity: int, *, promised: int) -> Sentence | None:
     """Say that there are not so many left of what there is in a year."""
     left = left_of(item, promised=promised)

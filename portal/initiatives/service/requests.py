@@ -258,8 +258,8 @@ def call_off(
         require_seen(request, version)
     step = close_request(request, "call_off", reason=reason, actor=actor, now=now)
     audit_request(HelpAction.CALLED_OFF, request, step, actor=actor, now=now)
-    was_offer = request.agreed is not None and rules.needs_signature(request, request.agreed)
-    notify_company(request, letters.CALLED_OFF, text=reason, binding=was_offer, now=now)
+    binding = rules.was_offered(request)
+    notify_company(request, letters.CALLED_OFF, text=reason, binding=binding, now=now)
 
 
 def withdraw_request(
@@ -270,13 +270,11 @@ def withdraw_request(
     if request.state is HelpState.AGREED and version not in {None, request.version}:
         raise Refused(AGREED_MEANWHILE)
     people = queries.people_who_work_on(request, now=now)
-    was_offer = request.state is HelpState.OFFERED
+    binding = request.state is HelpState.OFFERED or rules.was_offered(request)
     step = close_request(request, "withdraw", reason="", actor=actor, now=now)
     audit_request(HelpAction.WITHDRAWN, request, step, actor=actor, now=now)
     mail.queue(*letters.to_team(request, letters.WITHDRAWN, people))
-    notify_company(
-        request, letters.WITHDRAWN_BY_COLLEAGUE, binding=was_offer, but=actor.id, now=now
-    )
+    notify_company(request, letters.WITHDRAWN_BY_COLLEAGUE, binding=binding, but=actor.id, now=now)
 
 
 def close_request(

@@ -363,3 +363,17 @@ def test_an_old_page_withdraws_a_request_that_is_still_unanswered(
     browser.press("initiatives.help_request", "Take back the question", id=questioned.id)
     another_browser.send("initiatives.withdraw", old, id=questioned.id)
     assert questioned.state is HelpState.WITHDRAWN
+
+
+def test_who_took_an_offer_hears_that_a_colleague_withdrew_it(
+    browser, make, session, member, priced, expert
+):
+    signer = make.colleague(member[0], "administrator")
+    ask(browser, make, member, priced, role="member")
+    request = only(session)
+    answer(browser, request, expert.person)
+    browser.sign_in(signer)
+    browser.press("initiatives.help_request", "Take it", id=request.id)
+    browser.sign_in(request.asked_by)
+    browser.press("initiatives.help_request", "Withdraw the request", id=request.id)
+    assert letters_to(session, signer)[-1].subject.endswith("comes to nothing")

@@ -135,7 +135,8 @@ def is_under_way(span: Span) -> ColumnElement[bool]:
         Ended.subject_id == AuditEvent.subject_id,
         Ended.seq > AuditEvent.seq,
         Ended.before == running,
-        Ended.at < begins,
+        # Published and ended on one day, it was entered for the record: its contracts tell when.
+        or_(Ended.at < begins, cluster.day_of(Ended.at) == cluster.day_of(AuditEvent.at)),
     )
     ran = select(AuditEvent.subject_id).where(
         AuditEvent.subject_type == initiative, AuditEvent.after == running, AuditEvent.at < ends

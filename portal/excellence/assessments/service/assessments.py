@@ -82,8 +82,9 @@ def give_up(assessment: Assessment, reason: str, *, actor: Actor, now: datetime)
         assessment.reason = reason
     about = AuditContext(step=step, note=reason)
     audit.record(AssessmentAction.GIVEN_UP, assessment, actor=actor, now=now, about=about)
-    experts = queries.experts(assessment)
-    mail.queue(*(mails.assessment_abandoned(each) for each in experts if rules.gets_letters(each)))
+    have_visited = rules.not_over(assessment, now=now) is None
+    letter = mails.part_ended if have_visited else mails.assessment_abandoned
+    mail.queue(*(letter(each) for each in queries.experts(assessment) if rules.gets_letters(each)))
 
 
 def plan_visit(

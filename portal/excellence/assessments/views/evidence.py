@@ -81,7 +81,8 @@ def pack(pack: AssessmentPack) -> ResponseReturnValue:
     actor, assessment = current_actor(), pack.assessment
     evidence = all_evidence(pack.content)
     scores = packs.own_scores(actor=actor, assessment=assessment) if actor.expert else {}
-    open_ones = (each for each in evidence if actor.expert and each.id not in scores)
+    unread = [each for each in evidence if each.id not in scores]
+    open_ones = unread or [each for each in evidence if scores[each.id].points is None]
     return render_template(
         "excellence/assessments/pack.html",
         pack=pack,
@@ -89,7 +90,7 @@ def pack(pack: AssessmentPack) -> ResponseReturnValue:
         frozen_on=day_frozen(pack.content) or assessment.frozen_at,
         last_day=rules.visit_days(assessment)[1],
         evidence=evidence,
-        following=next(open_ones, None),
+        following=open_ones[0] if actor.expert and open_ones else None,
         results=results_of(pack.content),
         recommended=recommended_in(pack.content),
         scores=scores,

@@ -118,6 +118,22 @@ def test_an_initiative_without_a_contract_counts_in_the_years_in_which_it_ran(ma
         assert results_by_year(date(2026, 6, 1))["rows"] == [["initiatives", [1, 1, 1, 0, 1]]]
 
 
+def test_a_project_entered_for_the_record_counts_in_the_years_of_its_contract(
+    at, browser, make, session, app
+):
+    project = make.Initiative(state="draft")
+    make.InitiativeContract(
+        partner__initiative=project, starts_on=date(2022, 1, 1), ends_on=date(2023, 12, 31)
+    )
+    at(now := datetime(2026, 5, 1, tzinfo=UTC))
+    browser.sign_in(make.staff("programmes"), now=now)
+    for button in ("Publish", "End it"):
+        browser.press("initiatives.manage", button, slug=project.slug)
+    session.commit()
+    with app.test_request_context():
+        assert results_by_year(date(2026, 6, 1))["rows"] == [["initiatives", [1, 1, 0, 0, 0]]]
+
+
 def test_an_initiative_that_ended_takes_no_year_from_the_others(at, browser, make, session, app):
     ended, running, by_contract = (make.Initiative(state="draft") for _each in range(3))
     make.InitiativeContract(

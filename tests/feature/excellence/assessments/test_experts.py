@@ -365,3 +365,28 @@ def test_an_expert_who_comes_again_leaves_the_scores_of_last_time(browser, sessi
     browser.sign_in(ana)
     browser.fill("assessments.pack_question", {"points": "3"}, id=frozen.id, position=1)
     assert session.scalars(select(ExpertScore)).one().expert == again
+
+
+def test_an_expert_goes_on_with_the_unread_and_then_with_the_unscored(browser, make, indicators):
+    content = evidence(indicators[0])
+    content["questions"].append(evidence(indicators[1])["questions"][0] | {"code": "1.2"})
+    assessment = make.FrozenAssessment(indicator_set=indicators[0].indicator_set)
+    make.AssessmentPack(assessment=assessment, content=content)
+    browser.sign_in(make.AssessmentExpert(assessment=assessment).person)
+    for position, answers, following in (
+        (1, {"comment": "Look at it on the visit."}, ["Go on with 1.2"]),
+        (2, {"points": "3"}, ["Go on with 1.1"]),
+        (1, {"points": "0"}, []),
+    ):
+        browser.fill("assessments.pack_question", answers, id=assessment.id, position=position)
+        page = browser.get("assessments.pack", id=assessment.id)
+        assert [link.text for link in page.select("main a.btn-primary")] == following
+
+
+def test_experts_who_have_visited_are_thanked_when_it_is_given_up(
+    browser, session, office, expert, frozen
+):
+    frozen.visit_starts_at, frozen.visit_ends_at = days(-60), days(-58)
+    browser.send("assessments.give_up", {"reason": "No report will come."}, id=frozen.id)
+    [letter] = letters_to(session, expert.person.email)
+    assert letter.subject.endswith("has ended")

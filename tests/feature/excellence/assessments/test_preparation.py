@@ -74,7 +74,7 @@ def test_a_value_that_the_portal_cannot_work_out_yet_leads_to_what_it_needs(
 ):
     indicators[0].calculation = "management_years"
     page = browser.get("assessments.question", id=begun.id, position=1)
-    assert "nothing in the portal yet to work this out from" in page.text
+    assert "no current records to work this out from" in page.text
     assert page.select_one(f"main a[href='/label/indicators/{indicators[0].id}']")
 
 

@@ -149,7 +149,7 @@ def test_members_were_heard_and_said_how_satisfied_they_are(read, make, at):
     asked = make.Consultation(title_en="How are we?", **days)
     question = make.ConsultationQuestion(consultation=asked, kind="rating", satisfaction=True)
     assert read("strategy_process") == (0, [])
-    assert read("satisfaction_answers")[0] is None
+    assert read("satisfaction_answers", "missing") == (None, [])
     one, _other = (make.ConsultationResponse(consultation=asked) for _ in range(2))
     one.sent_at = NOW
     make.ConsultationAnswer(response=one, question=question, number=4, text="")
@@ -171,6 +171,8 @@ def test_members_were_heard_and_said_how_satisfied_they_are(read, make, at):
     assert read("satisfaction_answers") == (50, ["2026"])
     at(datetime(2027, 7, 2, 10, tzinfo=UTC))
     assert read("satisfaction_answers") == (None, ["2026"])
+    too_old = ["The members were last asked over 15 months ago"]
+    assert read("satisfaction_answers", "missing") == (None, too_old)
     assert read("strategy_process")[0] == 1
     at(datetime(2029, 4, 1, 10, tzinfo=UTC))
     assert read("strategy_process") == (0, [])
