@@ -246,14 +246,15 @@ def left_seat(row: DeskRow) -> DeskItem:
 def empty_seats(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the bodies that have fewer people with a vote than seats.
 
-    A seat that is handed on, and not over yet, is that of whoever follows.
+    A seat that is handed on or followed, and not over yet, is that of whoever follows.
     """
     if not gives_seats(actor):
         return None
+    goes_on = and_(not_over(now=now), BodySeat.reason == "", ~is_followed())
     occupied = (
         select(func.count(BodySeat.person_id.distinct()))
         .where(BodySeat.body_id == Body.id, BodySeat.votes, BodySeat.deputy_of_id.is_(None))
-        .where(or_(not_over(now=now) & (BodySeat.reason == ""), BodySeat.awaits_successor))
+        .where(or_(goes_on, BodySeat.awaits_successor))
         .correlate(Body)
         .scalar_subquery()
     )

@@ -49,6 +49,7 @@ def has_called_seat(person_id: UUID, *, now: datetime) -> ColumnElement[bool]:
     return exists().where(
         BodySeat.body_id == BodyMeeting.body_id,
         BodySeat.person_id == person_id,
+        or_(BodySeat.starts_at <= now, BodySeat.starts_at <= BodyMeeting.starts_at),
         or_(
             BodySeat.ends_at.is_(None),
             and_(BodySeat.ends_at > now, BodySeat.ends_at > BodyMeeting.starts_at),

@@ -390,6 +390,17 @@ def people_expected(of: BodyMeeting, *, now: datetime) -> Sequence[Person]:
     return [each for each in people_to_call(of, now=now) if each.id in still_there]
 
 
+def seats_expected(
+    of: BodyMeeting, places: Sequence[SeatAttendance], *, now: datetime
+) -> Sequence[SeatAttendance]:
+    """Leave out of today's seats those whose holders have no term when a meeting begins."""
+    ends = (place.seat.ends_at for place in places if place.seat.ends_at)
+    if of.starts_at <= now or all(end > of.starts_at for end in ends):
+        return places
+    still_there = set(db.session.scalars(select_seated(of)))
+    return [place for place in places if place.seat.person_id in still_there]
+
+
 def people_who_lead(of: BodyMeeting | WrittenProcedure, *, now: datetime) -> Sequence[Person]:
     """Return the chair, the deputy chair and the secretary of a body."""
     leading = (SeatRole.CHAIR, SeatRole.VICE_CHAIR, SeatRole.SECRETARY)

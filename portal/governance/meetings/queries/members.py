@@ -14,9 +14,10 @@ from portal.governance.bodies.queries.seats import select_people
 from portal.governance.meetings import rules
 from portal.governance.meetings.queries.meetings import (
     SeatAttendance,
-    counted_seats as people_at,
+    counted_seats,
     people_expected,
     people_who_stepped_out,
+    seats_expected,
 )
 from portal.governance.meetings.rules import Quorum
 from portal.models import (
@@ -166,11 +167,12 @@ def attendance_summary(
     meeting: BodyMeeting, *, actor: Actor, now: datetime
 ) -> Mapping[str, object]:
     """Return what the page of a meeting says of who comes, and of the reader among them."""
-    places = people_at(meeting, now=now)
-    mine = next((each for each in places if each.seat.person_id == actor.id), None)
+    places = counted_seats(meeting, now=now)
+    expected = seats_expected(meeting, places, now=now)
+    mine = next((each for each in expected if each.seat.person_id == actor.id), None)
     if not of_members(meeting):
         quorum = rules.final_quorum(meeting) or rules.quorum_of(meeting, places)
-        return {"places": places, "mine": mine, "quorum": quorum}
+        return {"places": expected, "mine": mine, "quorum": quorum}
     answers = read_answers(meeting, actor=actor, now=now)
     own = answers if answers.represents else mine
     return {"answers": answers, "mine": own, "quorum": answers.quorum}
@@ -219,7 +221,7 @@ class ItemVotes:
 def votes_on(item: AgendaItem, *, now: datetime) -> ItemVotes:
     """Return who was there for an item with a vote, without those who stepped out."""
     out = {person.id for person in people_who_stepped_out(item.meeting).get(item.id, ())}
-    there = people_at(item.meeting, now=now)
+    there = counted_seats(item.meeting, now=now)
     # A merge of accounts moves that somebody stepped out, and not their seat.
     out |= {each.seat.person_id for each in there if each.seat.person.merged_into_id in out}
     return ItemVotes(

@@ -361,3 +361,15 @@ def test_a_seat_that_is_handed_on_waits_for_nobody_when_the_next_chair_leaves(
     with app.app_context(), transaction():
         departures.end_with_account(liv, now=clock.now())
     assert (member.reason, member.awaits_successor, chair.reason) == ("left", False, "")
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(("is_member", "empty"), [(True, 2), (False, 1)])
+def test_the_next_chair_and_the_last_one_fill_one_seat(office, make, is_member, empty):
+    board = make.Body(slug="board", size=3)
+    make.BodySeat(body=board, role="chair", ends_at=days(30))
+    member = make.BodySeat(body=board).person
+    follower = member if is_member else make.Person()
+    terms = {"email": follower.email, "role": "chair", "starts_on": day(32)}
+    office.fill("governance.appoint", terms, slug="board")
+    assert f"Empty seats in “The board”: {empty}" in office.get("site.desk").text

@@ -308,23 +308,6 @@ def test_who_becomes_chair_meanwhile_is_not_called_twice(
     assert [letter.subject for letter in mails()] == [f"Your seat in “{board.name_en}”"]
 
 
-def test_whose_term_is_over_by_then_is_not_called(
-    browser, session, make, meeting, kari, per, elect, mails
-):
-    meeting.state, meeting.called_at = BodyMeetingState.PLANNED, None
-    leaves = elect("Liv Moe", ends_at=days(5)).person
-    [last] = [seat for seat in seats(session, meeting) if seat.person_id == per.id]
-    last.ends_at = days(5)
-    make.BodySeat(body=last.body, person=per, starts_at=days(5))
-    browser.sign_in(kari)
-    browser.fill("governance.call_meeting", id=meeting.id)
-    told = {letter.recipient for letter in mails()}
-    assert per.email in told
-    assert leaves.email not in told
-    browser.sign_in(leaves)
-    assert meeting.title not in browser.get("site.desk").text
-
-
 def test_the_page_of_a_board_says_when_it_meets_next(browser, make, meeting, per):
     make.BodyMeeting(body=meeting.body, title="Later", starts_at=days(20))
     browser.sign_in(per)

@@ -8,6 +8,7 @@ from sqlalchemy import select
 from portal.models import BodyMeetingState, BodySeat, FollowUp, MeetingAttendance, WrittenProcedure
 from tests.factories.base import days
 from tests.factories.members import today
+from tests.feature.governance.meetings.conftest import seats
 from tests.feature.governance.meetings.test_convocation import facts
 from tests.feature.governance.meetings.test_written_procedures import answer, close, proposal
 
@@ -205,3 +206,35 @@ def test_a_held_meeting_asks_nobody_for_an_answer(office, make):
     held = make.BodyMeeting(body=seat.body, starts_at=days(-5), state=BodyMeetingState.HELD)
     row = office.get("governance.meeting", id=held.id).select_one("[aria-labelledby=people] li")
     assert row.select_one(".quiet").text == "Not noted"
+
+
+def test_a_deputy_who_is_to_be_a_member_is_not_asked_to_an_earlier_meeting(
+    office, make, meeting, elect
+):
+    member, leaves = elect("Ida Moe"), elect("Liv Moe", ends_at=days(40))
+    dag = make.BodySeat(body=meeting.body, deputy_of_id=member.id).person
+    office.fill("governance.hand_on_seat", {"email": dag.email}, id=leaves.id)
+    for person, is_asked in ((member.person, True), (dag, False)):
+        office.sign_in(person)
+        assert (meeting.title in office.get("site.desk").text) is is_asked
+
+
+def test_whose_term_is_over_by_then_is_not_called(
+    browser, session, make, meeting, kari, per, elect, mails
+):
+    meeting.state, meeting.called_at = BodyMeetingState.PLANNED, None
+    leaves = elect("Liv Moe", ends_at=days(5)).person
+    [last] = [seat for seat in seats(session, meeting) if seat.person_id == per.id]
+    last.ends_at = days(5)
+    make.BodySeat(body=last.body, person=per, starts_at=days(5))
+    browser.sign_in(kari)
+    browser.fill("governance.call_meeting", id=meeting.id)
+    told = {letter.recipient for letter in mails()}
+    assert per.email in told
+    assert leaves.email not in told
+    browser.sign_in(leaves)
+    assert meeting.title not in browser.get("site.desk").text
+    assert "I am coming" not in browser.get("governance.meeting", id=meeting.id).text
+    browser.sign_in(kari)
+    who_comes = browser.get("governance.meeting", id=meeting.id).select_one("aside").text
+    assert (per.name in who_comes, leaves.name in who_comes) == (True, False)
