@@ -14,8 +14,8 @@ ANSWER = Sentence(N_("Answer"))
 ENTER = Sentence(N_("Enter what you learn"))
 TAKES_PART = N_("You get this because %(company)s takes part in “%(programme)s”, or did.")
 APPLIED = N_(
-    "You get this because you agreed to it after applying to “%(programme)s”. You can take that"
-    " back on the page of your application."
+    "You get this because %(company)s agreed to it after applying to “%(programme)s”. Whoever may"
+    " sign for it can take that back on the page of the application."
 )
 TAKE_OVER = N_("You get this because a colleague gave us your address.")
 NO_SIGN_IN = N_("You need not sign in. If all is as last time, two taps are enough.")
@@ -47,8 +47,9 @@ def request_letters(request: FigureRequest, people: Iterable[Person]) -> Sequenc
 
 
 def effort_sentence(request: FigureRequest) -> str:
-    """Return how little it takes: at the start there is nothing yet that stays the same."""
-    return NOTHING_BEFORE if request.moment is FigureMoment.START else NO_SIGN_IN
+    """Return how little it takes: there is no last time at a start, or for a new applicant."""
+    may_be_first = request.moment is FigureMoment.START or request.application_id
+    return NOTHING_BEFORE if may_be_first else NO_SIGN_IN
 
 
 def what_to_do(request: FigureRequest, *, is_late: bool) -> Sequence[str]:

@@ -38,9 +38,10 @@ def answers_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
 def request_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
     """Return the line about figures that a company is asked for."""
     values = {"company": row.display_name, "day": row.as_of}
+    may_be_first = row.moment is FigureMoment.START or row.application_id
     return DeskItem(
         title=Sentence(TELL[0], values),
-        why=Sentence(TELL_FIRST if row.moment is FigureMoment.START else TELL[1], values),
+        why=Sentence(TELL_FIRST if may_be_first else TELL[1], values),
         endpoint="figures.answer",
         values={"token": own_token(row.id, actor=actor)},
         due=end_of(row.due_on),

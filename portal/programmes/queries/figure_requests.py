@@ -27,6 +27,8 @@ from portal.models import (
     FigureMoment,
     FigureRequest,
     FigureRequestState,
+    FigureSource,
+    FigureValue,
     MergeRecord,
     MergeState,
     Organisation,
@@ -246,15 +248,19 @@ def withdrawn_request(place: Participation | Application, as_of: date) -> Figure
 def earlier_requests(place: Participation | Application) -> Sequence[ResultRow]:
     """Return when a company was asked before, in order of time, and what had become of it."""
     columns = FigureRequest.moment, FigureRequest.months, FigureRequest.as_of, FigureRequest.fate
-    statement = select(*columns).where(is_of(place), ~is_withdrawn()).order_by(FigureRequest.as_of)
-    return db.session.execute(statement).all()
+    noted_at = func.coalesce(FigureRequest.answered_at, FigureRequest.created_at).label("noted_at")
+    statement = select(*columns, noted_at).where(is_of(place), ~is_withdrawn())
+    return db.session.execute(statement.order_by(FigureRequest.as_of)).all()
 
 
-def was_reached_since(organisation_id: UUID, day: date) -> bool:
-    """Tell whether a company has answered about a later day, for whichever place."""
+def was_reached_since(organisation_id: UUID, day: date, *, noted_at: datetime) -> bool:
+    """Tell whether a company has answered about a later day, or by itself after `noted_at`."""
+    by_itself = FigureRequest.values.any(
+        and_(FigureValue.source == FigureSource.COMPANY, FigureValue.created_at > noted_at)
+    )
     later = exists().where(
         FigureRequest.organisation_id == organisation_id,
-        FigureRequest.as_of > day,
+        or_(FigureRequest.as_of > day, by_itself),
         FigureRequest.answered_at.is_not(None),
         FigureRequest.fate.is_distinct_from(CompanyFate.UNREACHABLE),
     )

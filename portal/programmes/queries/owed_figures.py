@@ -138,7 +138,7 @@ def select_own_requests(actor: Actor, *, now: datetime) -> AnySelect | None:
     statement = (
         select(
             FigureRequest.id, FigureRequest.as_of, FigureRequest.due_on, FigureRequest.moment,
-            Organisation.display_name,
+            FigureRequest.application_id, Organisation.display_name,
         )
         .join(FigureRequest.organisation)
         .where(FigureRequest.organisation_id.in_(actor.organisation_ids))

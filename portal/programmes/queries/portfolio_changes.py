@@ -242,21 +242,22 @@ def select_first_and_last(
 
 
 def answer_columns(request: type[FigureRequest]) -> Sequence[SQLColumnExpression[object]]:
-    """Return the value of an answer, the company's state, and which accounts a turnover is from."""
+    """Return an answer's value, the company's state, the accounts of a turnover, and its day."""
     note = case((FigureValue.source == FigureSource.REGISTER, FigureValue.source_note))
     accounts = case((Figure.key == TURNOVER, current_value(note, request)))
-    return valid_hundredths(request), request.fate, accounts
+    return valid_hundredths(request), request.fate, accounts, request.as_of
 
 
 def start_and_now(columns: Sequence[Any]) -> StartAndNow:
     """Read the two answers in a row of `select_starts_and_nows`."""
-    before, first_state, first_note, now, last_state, last_note, since_start = columns
-    return (
-        FigureAnswer(before, first_state, accounts_year(first_note) if first_note else ""),
-        FigureAnswer(
-            now, last_state, accounts_year(last_note) if last_note else "", int(since_start or 0)
-        ),
-    )
+    first, last, since_start = columns[:4], columns[4:8], columns[8]
+    return read_answer(first), read_answer(last, since_start=int(since_start or 0))
+
+
+def read_answer(columns: Sequence[Any], *, since_start: int = 0) -> FigureAnswer:
+    """Read one answer from its `answer_columns`."""
+    value, state, note, as_of = columns
+    return FigureAnswer(value, state, accounts_year(note or ""), since_start, as_of.year)
 
 
 def count_company_states(

@@ -15,14 +15,16 @@ FEWEST = 5
 class FigureAnswer(NamedTuple):
     """One figure of one company at one time, in hundredths.
 
-    `accounts` is the year of the annual accounts that a register took it from. Of a figure that
-    adds up, `since_start` is the sum of the company's answers after its start, up to this one.
+    `year` is that of the day it was asked about, `accounts` that of the annual accounts that a
+    register took it from. Of a figure that adds up, `since_start` is the sum of the company's
+    answers after its start, up to this one.
     """
 
     value: int | None
     fate: CompanyFate | None = None
     accounts: str = ""
     since_start: int = 0
+    year: int = 0
 
 
 #: The first answer of a company, and the last that is due.
@@ -63,10 +65,17 @@ def value_of(answer: FigureAnswer, total: FigureTotal) -> int | None:
 
 
 def shows_development(first: FigureAnswer, last: FigureAnswer) -> bool:
-    """Tell whether two answers can be compared: of accounts only those of another year can."""
+    """Tell whether two answers can be compared: annual accounts only with other months.
+
+    A typed turnover is of twelve months, which reach back into the year before.
+    """
     if last.fate is CompanyFate.CLOSED or not (first.accounts or last.accounts):
         return True
-    return bool(first.accounts and last.accounts) and first.accounts != last.accounts
+    if not first.accounts:
+        return first.year < int(last.accounts)
+    if not last.accounts:
+        return int(first.accounts) < last.year - 1
+    return first.accounts != last.accounts
 
 
 def compare_start_and_now(

@@ -94,7 +94,7 @@ def request_figures(
     due = times.find_due(when, plan, earlier, today=today(now=now))
     was_unreachable = bool(earlier) and earlier[-1].fate is CompanyFate.UNREACHABLE
     is_unreachable = was_unreachable and not queries.was_reached_since(
-        place.organisation_id, earlier[-1].as_of
+        place.organisation_id, earlier[-1].as_of, noted_at=earlier[-1].noted_at
     )
     if due is None or (is_unreachable and not may_be_looked_up(place.organisation)):
         return None

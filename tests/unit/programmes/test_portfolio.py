@@ -49,19 +49,26 @@ def test_a_company_that_closed_without_start_figures_stands_in_one_note():
     assert (change.closed, change.silent) == (1, 0)
 
 
-def test_accounts_are_compared_with_those_of_another_year_alone():
+def test_accounts_are_not_compared_with_the_same_months():
     of_2023, of_2024 = jobs(2, accounts="2023"), jobs(5, accounts="2024")
     companies = [
         [of_2023, of_2024],
         [of_2024, of_2024],
-        [jobs(9), of_2024],
-        [of_2024, jobs(9)],
+        [jobs(9, year=2024), of_2024],
+        [of_2024, jobs(9, year=2025)],
         [of_2023, jobs(None, CompanyFate.CLOSED)],
     ]
     change = compare_start_and_now(companies, LATEST)
     assert (change.counted, change.companies) == (2, 5)
     assert (change.incomparable, change.silent) == (3, 0)
     assert (change.before, change.now) == (400, 500)
+
+
+def test_accounts_are_compared_with_what_was_typed_about_other_months():
+    of_2024 = jobs(5, accounts="2024")
+    companies = [[jobs(1, year=2023), of_2024], [of_2024, jobs(9, year=2026)]]
+    change = compare_start_and_now(companies, LATEST)
+    assert (change.counted, change.before, change.now) == (2, 600, 1400)
 
 
 def test_what_adds_up_is_what_came_since_the_start():

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from portal.models import ApplicationState, FigureRequest
+from portal.models import ApplicationState, FigureRequest, OutgoingMail
 from tests.factories.base import days
 from tests.feature.programmes.records import mails
 
@@ -95,3 +95,20 @@ def test_of_two_applications_that_were_turned_down_the_later_one_is_asked_about(
     run_jobs()
     asked = session.scalars(select(FigureRequest).filter_by(application_id=first.id)).all()
     assert len(asked) == (0 if second == "agreed" else 1)
+
+
+def test_an_applicant_reads_of_no_last_time_and_who_can_take_the_consent_back(
+    browser, session, make, run_jobs, cohort, company
+):
+    lead = make.colleague(company, "member")
+    make.Application(
+        call=make.Call(cohort=cohort, closed=True), organisation=company, sent=True,
+        state=ApplicationState.UNSUCCESSFUL, lead_id=lead.id, figures_agreed_at=days(-400),
+        ended_at=days(-370),
+    )  # fmt: skip
+    run_jobs()
+    letter = " ".join(session.scalars(select(OutgoingMail.text)).one().split())
+    assert "it takes two minutes" in letter
+    assert "Whoever may sign for it can take that back" in letter
+    browser.sign_in(lead)
+    assert "It takes two minutes" in browser.get("site.desk").text

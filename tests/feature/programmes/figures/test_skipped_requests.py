@@ -3,9 +3,11 @@
 from datetime import date
 
 import pytest
+from sqlalchemy import select
 
 from portal.models import ApplicationState, FigureMoment, FigureRequest, FigureRequestState
 from tests.factories import days
+from tests.feature.programmes.figures.request_steps import newest_link
 from tests.feature.programmes.records import mails
 
 
@@ -155,3 +157,28 @@ def test_only_a_newer_request_replaces_what_staff_asked_for_again(
     assert asked_again.state is FigureRequestState.OPEN
     answer_on((2026, 9, 2), {"figure_employees": "3"})
     assert asked_again.state is FigureRequestState.WAIVED
+
+
+@pytest.mark.both_databases
+@pytest.mark.usefixtures("link", "quarterly_grants")
+@pytest.mark.parametrize("answers_late", [True, False])
+def test_a_company_that_was_not_reached_is_written_to_again_once_it_answers(
+    browser, session, later, run_jobs, team, answers_late
+):
+    later(2026, 6, 2)
+    run_jobs()
+    old_link = newest_link(session)
+    quarter = session.scalars(select(FigureRequest).filter_by(months=3)).one()
+    later(2026, 8, 20)
+    browser.sign_in(team)
+    noted = {"fate": "unreachable", "source_note": "Called"}
+    browser.fill("programmes.enter_figures", noted, id=quarter.id)
+    browser.sign_out()
+    later(2026, 8, 31)
+    run_jobs()  # its end is noted as not reached, without a letter
+    if answers_late:
+        later(2026, 9, 3)
+        browser.fill("figures.answer", {"figure_grants_raised": "5000"}, token=old_link)
+    later(2027, 8, 31)
+    run_jobs()
+    assert (newest_link(session) != old_link) is answers_late

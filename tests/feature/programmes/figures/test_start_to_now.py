@@ -140,3 +140,15 @@ def test_a_refused_amount_says_if_currency_or_sign_is_wrong(browser, link):
     ):
         page = browser.fill("figures.answer", {"figure_turnover": typed}, token=link, expect=422)
         assert reason in page.text
+
+
+def test_a_typed_start_is_compared_with_accounts_of_years_later(
+    browser, session, link, answer_on, company, portfolio
+):
+    browser.fill("figures.answer", {"figure_turnover": "200000"}, token=link)
+    of_2028 = accounts(company, datetime(2029, 7, 1, tzinfo=UTC), turnover=9_000_000)
+    of_2028.first_on, of_2028.last_on = date(2028, 1, 1), date(2028, 12, 31)
+    session.add(of_2028)
+    answer_on((2029, 8, 31), {"figure_employees": "3"})  # and confirms the turnover that is shown
+    assert ("turnover", 1, 9_000_000_00, "register") in figure_values(session)
+    assert "NOK 200,000 → NOK 9,000,000" in portfolio()
