@@ -58,7 +58,7 @@ def test_a_published_consultation_keeps_its_questions(browser, make, refuse):
 def test_an_aim_stays_once_a_thought_went_into_it(make, refuse, target):
     aim = make.StrategyAim(strategy=make.Strategy(state="draft", resolution=None))
     ids = {"aim_id": aim.id, "action_id": make.StrategyAction(aim=aim).id}
-    make.ConsultationAnswer(**{target: ids[target]})
+    make.ConsultationAnswer(response__sent_at=days(-1), **{target: ids[target]})
     assert "Thoughts from a consultation" in refuse("governance.remove_aim", id=aim.id)
 
 

@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from portal.aid.pasted_lines import PastedGrant
 from portal.aid.queries.ledger import OUR_GRANTS, join_organisation, left_of
@@ -44,6 +44,18 @@ def declared_already(
         left_of(AidEntry.cents) > 0,
     )
     return db.session.scalar(same.order_by(AidEntry.id).limit(1))
+
+
+def declared_in_group(organisation_ids: Collection[UUID]) -> Sequence[ResultRow]:
+    """Return each day and sum of aid from others in a group, and how many `companies` list it."""
+    grant = AidEntry.granted_on, AidEntry.amount, AidEntry.currency
+    companies = func.count(Organisation.id.distinct()).label("companies")
+    declared = join_organisation(select(*grant, companies)).where(
+        Organisation.id.in_(organisation_ids),
+        AidEntry.kind == AidKind.DECLARED,
+        left_of(AidEntry.cents) > 0,
+    )
+    return db.session.execute(declared.group_by(*grant).order_by(*grant)).all()
 
 
 def entered_with_place(grants: Sequence[PastedGrant]) -> Sequence[PastedGrant]:

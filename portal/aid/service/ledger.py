@@ -64,6 +64,10 @@ SAME_OF_OTHERS = N_(
     "This sum and day are on the account already: “%(purpose)s” from %(grantor)s. If it is the same"
     " aid, there is nothing to add. If not, tick the box."
 )
+SAME_IN_GROUP = Sentence(
+    N_("A company under the same control has this sum and day on its account already, and it counts"
+       " as yours. If it is the same aid, there is nothing to add. If not, tick the box.")
+)  # fmt: skip
 SAME = Sentence(
     N_("Just that is entered already: the same sum, for the same thing and day. If it was given"
        " once more, write what is different.")
@@ -197,7 +201,7 @@ def enter_earlier_aid(
             about.aid_settled_at = None  # what was settled was a worth that is gone
     require_new(organisation, value, words, granted_on=granted_on)
     if words.key and declared and not is_another:
-        require_not_declared(organisation, value, granted_on=granted_on)
+        require_not_declared(organisation, value, granted_on=granted_on, now=now)
     kind = AidKind.DECLARED if declared else AidKind.EARLIER
     entry = add_line(
         organisation, value, words, kind=kind, granted_on=granted_on, about=about, actor=actor,
@@ -382,12 +386,18 @@ def require_not_pasted(organisation: Organisation, value: AidValue) -> None:
         raise Mistake("amount", Sentence(SAME_SUM, values))
 
 
-def require_not_declared(organisation: Organisation, value: AidValue, *, granted_on: date) -> None:
+def require_not_declared(
+    organisation: Organisation, value: AidValue, *, granted_on: date, now: datetime
+) -> None:
     """Refuse aid from others that may be entered already: staff and company word it differently."""
     same = doubles.declared_already(organisation.id, value.amount, value.currency, on=granted_on)
     if same:
         values = {"purpose": same.purpose, "grantor": same.grantor}
         raise Mistake("amount", Sentence(SAME_OF_OTHERS, values))
+    # A company is asked to list the aid of its group, too.
+    group = doubles.declared_in_group(queries.counted_with(organisation.id, on=today(now=now)))
+    if any(row[:3] == (granted_on, value.amount, value.currency) for row in group):
+        raise Mistake("amount", SAME_IN_GROUP)
 
 
 def require_new(

@@ -7,9 +7,13 @@ from flask_babel import gettext as _
 from portal.aid import policy
 from portal.aid.forms import LinkEndForm, LinkForm
 from portal.aid.queries import accounts
+from portal.aid.queries.doubles import declared_in_group
+from portal.aid.queries.ledger import counted_with
 from portal.aid.service import undertakings
 from portal.aid.views.blueprint import back_to, bp
 from portal.models import ControlLink, Organisation
+from portal.platform import language
+from portal.platform.cluster import today
 from portal.web.access import allows, current_actor, request_time
 from portal.web.forms.form import Form
 
@@ -36,7 +40,20 @@ def confirm_link(link: ControlLink, form: Form) -> ResponseReturnValue:
     """Confirm that one company controls another."""
     undertakings.judge_link(link, controls=True, actor=current_actor(), now=request_time())
     flash(_("Confirmed. Both share their ceilings from the day of the link."))
+    warn_of_doubles(link)
     return back_to(link.child)
+
+
+def warn_of_doubles(link: ControlLink) -> None:
+    """Say if linked companies list the same aid: each was asked to list that of its group."""
+    group = counted_with(link.parent_id, link.child_id, on=today(now=request_time()))
+    if days := [row.granted_on for row in declared_in_group(group) if row.companies > 1]:
+        text = _(
+            "Several of these companies list the same sum from others on %(days)s. If it is one"
+            " grant, it counts twice now: take one of the lines back.",
+            days=", ".join(language.day(day) for day in days),
+        )
+        flash(text, "wait")
 
 
 @bp.post("/links/<uuid:id>/refuse")

@@ -118,6 +118,8 @@ def resolution_contents(
 ) -> Mapping[str, object]:
     """Return what the document says of a resolution; without `follow_ups`, who sees to it now."""
     heading = f"{row.number} · {translate(row.outcome.label)}"
+    if earlier := row.repealed:
+        heading += " · " + translate(N_("replaces %(number)s"), number=earlier.number)
     if replaced_by:
         heading += " · " + translate(N_("replaced by %(number)s"), number=replaced_by)
     follow_up = row.follow_up if follow_ups is None else follow_ups.get(row.id)

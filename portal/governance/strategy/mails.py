@@ -165,6 +165,22 @@ def correction_letter(response: ConsultationResponse, reader: Person) -> Letter:
     )  # fmt: skip
 
 
+def thought_struck(response: ConsultationResponse, reader: Person) -> Letter:
+    """Tell that what a thought went into was removed from the draft."""
+    values = placeholders(response)
+    return Letter(
+        **mail.to(reader),
+        subject=Sentence(N_("News about your thoughts: %(title)s"), values),
+        paragraphs=(
+            Sentence(N_("You answered “%(title)s”, and we told you what became of it."), values),
+            Sentence(N_("Since then, a part of the draft strategy that a thought of yours went into"
+                        " has been removed.")),
+        ),
+        button=(READ, address(response)),
+        why=reason_for_letter(response),
+    )  # fmt: skip
+
+
 def taken_over(action: StrategyAction, former: Person) -> Letter:
     """Tell somebody that they answer for an action no longer."""
     return Letter(

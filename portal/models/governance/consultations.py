@@ -210,7 +210,7 @@ class ConsultationAnswer(WithReason, Row):
     """The answer to one question: a `number` (of an option, or from 1 to 5) or a text.
 
     A text is a thought. The cluster says what became of it and why, and which aim or action of the
-    strategy it went into.
+    strategy it went into; `struck_at` is when that was removed from its draft.
     """
 
     __tablename__ = "consultation_answer"
@@ -232,6 +232,7 @@ class ConsultationAnswer(WithReason, Row):
     outcome: Mapped[ThoughtOutcome | None]
     aim_id: Mapped[UUID | None] = mapped_column(ForeignKey("strategy_aim.id"))
     action_id: Mapped[UUID | None] = mapped_column(ForeignKey("strategy_action.id"))
+    struck_at: Mapped[datetime | None]
 
     response: Mapped[ConsultationResponse] = relationship(back_populates="answers")
     question: Mapped[ConsultationQuestion] = relationship()

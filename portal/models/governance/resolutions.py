@@ -72,6 +72,9 @@ class Resolution(Row):
         uselist=False,
         viewonly=True,
     )
+    supersedes: Mapped[Resolution | None] = relationship(
+        primaryjoin="foreign(Resolution.supersedes_id) == remote(Resolution.id)", viewonly=True
+    )
     follow_up: Mapped[FollowUp | None] = relationship(
         back_populates="resolution", uselist=False, viewonly=True
     )
@@ -89,6 +92,14 @@ class Resolution(Row):
     def texts(self) -> Bilingual:
         """The text for readers of either language."""
         return Bilingual(self.text_en or self.text, self.text_nb or self.text)
+
+    @property
+    def repealed(self) -> Resolution | None:
+        """What it replaced outside its own item if it was adopted, also by way of corrections."""
+        earlier = self.supersedes if self.outcome is ResolutionOutcome.ADOPTED else None
+        while earlier and earlier.item_id and earlier.item_id == self.item_id:
+            earlier = earlier.supersedes
+        return earlier
 
     def successor_among(self, shown: Sequence[Resolution]) -> Resolution | None:
         """Return which of those of its meeting took its place, also by way of corrections."""

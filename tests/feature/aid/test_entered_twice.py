@@ -139,3 +139,25 @@ def test_a_sum_of_another_company_currency_or_giver_is_not_asked_about(browser, 
     make.AidEntry(organisation=company, **former, **same)
     browser.fill("aid.enter_earlier", worth(place), slug="fjordlyd", expect=302)
     browser.fill("aid.enter_earlier", OF_OTHERS, slug="fjordlyd", expect=302)
+
+
+def test_aid_from_others_that_a_linked_company_lists_is_asked_about(browser, session, make, place):
+    browser.fill("aid.enter_earlier", OF_OTHERS, slug="fjordlyd")
+    link = make.ControlLink(parent=place.organisation, state="confirmed", judged_at=days(0))
+    browser.sign_in(make.colleague(link.child))
+    page = browser.fill("aid.declare", IN_NORWEGIAN, slug=link.child.slug, expect=422)
+    assert "A company under the same control" in page.select_one("#amount-error").text
+    assert "Start-up grant" not in page.text
+    again = filled_in(page.main.form) | {"is_another": "y"}
+    browser.send("aid.declare", again, slug=link.child.slug)
+    assert total(session) == 10_000
+
+
+@pytest.mark.parametrize("amount", ["5000", "4000"])
+def test_confirming_a_link_warns_of_aid_that_both_companies_list(browser, make, place, amount):
+    link = make.ControlLink(parent=place.organisation, state="proposed", judged_at=None)
+    browser.fill("aid.enter_earlier", OF_OTHERS, slug="fjordlyd")
+    browser.fill("aid.enter_earlier", IN_NORWEGIAN | {"amount": amount}, slug=link.child.slug)
+    browser.send("aid.confirm_link", id=link.id)
+    page = browser.get("aid.account", slug=link.child.slug)
+    assert ("it counts twice now" in page.text) is (amount == "5000")

@@ -217,3 +217,13 @@ def test_the_desk_says_of_which_consultation_nobody_answered(office, make):
     answered_thought(make)
     make.Consultation(opens_on=days(-9).date(), closes_on=days(-2).date())
     assert office.get("site.desk").text.count("nobody answered") == 1
+
+
+def test_a_survey_of_ratings_alone_promises_no_word_on_thoughts(browser, make):
+    consultation = make.Consultation(opens_on=days(-9).date(), closes_on=days(-2).date())
+    make.ConsultationQuestion(consultation=consultation, kind="rating")
+    response = make.ConsultationResponse(consultation=consultation, sent_at=days(-3))
+    browser.sign_in(make.colleague(response.organisation))
+    assert "We read the" not in browser.get("governance.consultation", id=consultation.id).text
+    make.ConsultationQuestion(consultation=consultation)
+    assert "We read the" in browser.get("governance.consultation", id=consultation.id).text

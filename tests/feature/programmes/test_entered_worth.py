@@ -188,7 +188,7 @@ def test_a_company_leaves_out_only_aid_that_counts_already(browser, make, place,
     make.ControlLink(child=place.organisation, parent=parent, state=state, judged_at=judged_at)
     browser.sign_in(head)
     page = browser.get("aid.declare", slug=place.organisation.slug)
-    assert ("Leave out Mor" in page.text) is (state == "confirmed")
+    assert ("Of the aid to Mor, list only what is not" in page.text) is (state == "confirmed")
 
 
 def test_a_payment_to_come_is_not_entered_as_spent(browser, session, make, on):

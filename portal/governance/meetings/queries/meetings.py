@@ -59,7 +59,7 @@ LaterSeat = aliased(BodySeat)
 
 LATEST_FIRST = Order(BodyMeeting.starts_at, BodyMeeting.id, descending=True)
 RANK = {role: place for place, role in enumerate(SeatRole)}
-WITH_SUCCESSOR = joinedload(Resolution.replaced_by)
+WITH_NEIGHBOURS = joinedload(Resolution.replaced_by), joinedload(Resolution.supersedes)
 #: Resolutions with who sees to them, if anybody has to.
 WITH_OWNER = joinedload(Resolution.follow_up).joinedload(FollowUp.owner)
 #: Resolutions with how those voted who want the minutes to say so.
@@ -257,7 +257,7 @@ def resolutions_of(item_ids: Collection[UUID]) -> Mapping[UUID, Sequence[Resolut
     """Return what was resolved about items, but for what was corrected under the same item."""
     rows = select(Resolution).where(Resolution.item_id.in_(item_ids))
     resolutions_by_item: defaultdict[UUID, list[Resolution]] = defaultdict(list)
-    rows = rows.options(WITH_OWNER, WITH_VOTES, WITH_SUCCESSOR).order_by(Resolution.id)
+    rows = rows.options(WITH_OWNER, WITH_VOTES, *WITH_NEIGHBOURS).order_by(Resolution.id)
     every = db.session.scalars(rows).unique().all()
     corrected = {(each.item_id, each.supersedes_id) for each in every}
     for resolution in every:

@@ -12,8 +12,8 @@ from portal.core.errors import require_found
 from portal.extensions import db
 from portal.governance.meetings.queries.approval import Approval, read_approval
 from portal.governance.meetings.queries.meetings import (
+    WITH_NEIGHBOURS,
     WITH_OWNER,
-    WITH_SUCCESSOR,
     WITH_VOTES,
     people_who_stepped_out,
 )
@@ -144,7 +144,8 @@ def read_resolutions(
     tasks = {id: task for each in minutes.items for id, task in each.get("follow_ups", {}).items()}
     is_owner = Person.id.in_([UUID(owner_id) for owner_id, _day in tasks.values()])
     query = select(Resolution, Person).outerjoin(Person, is_owner).where(Resolution.id.in_(ids))
-    rows = db.session.execute(query.options(WITH_OWNER, WITH_VOTES, WITH_SUCCESSOR)).unique().all()
+    query = query.options(WITH_OWNER, WITH_VOTES, *WITH_NEIGHBOURS)
+    rows = db.session.execute(query).unique().all()
     people = {str(person.id): person for _row, person in rows if person}
     return {str(row.id): row for row, _person in rows}, {
         UUID(id): MinutedFollowUp(owner=people[owner_id], due_on=day and date.fromisoformat(day))

@@ -168,7 +168,7 @@ def withdraw_thought(
     if not thought.text:
         return
     thought.text = thought.reason_en = thought.reason_nb = ""
-    thought.outcome = thought.aim_id = thought.action_id = None
+    thought.outcome = thought.aim_id = thought.action_id = thought.struck_at = None
     bump_version(response)  # or a form that is still open would bring the words back
     about = AuditContext(organisation_id=response.organisation_id)
     audit.record(ConsultationAuditAction.WITHDRAWN, response, actor=actor, now=now, about=about)

@@ -7,7 +7,6 @@ from typing import Any
 from uuid import UUID
 
 from sqlalchemy import func, select
-from sqlalchemy.orm import InstrumentedAttribute
 from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, Refused
@@ -19,11 +18,11 @@ from portal.governance.meetings.service.resolutions import next_number
 from portal.governance.strategy import mails, rules
 from portal.governance.strategy.audit_actions import StrategyAuditAction
 from portal.governance.strategy.queries import strategies as queries
+from portal.governance.strategy.service.struck_thoughts import strike_thoughts
 from portal.governance.strategy.workflow import STRATEGY
 from portal.models import (
     Actor,
     Body,
-    ConsultationAnswer,
     ConsultationQuestion,
     GovernanceAudience,
     Person,
@@ -43,10 +42,6 @@ from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.web.paragraphs import plain_text
 
-IN_USE = Sentence(
-    N_("Thoughts from a consultation went into this. Let them go elsewhere first. If their givers"
-       " were told, it stays here: reword it, or begin another version without it.")
-)  # fmt: skip
 WRITTEN_ALREADY = Sentence(N_("There is a review of this year already. Change that one."))
 EMPTY = Sentence(N_("Write at least one aim first."))
 NOT_ABOUT_IT = Sentence(
@@ -227,6 +222,7 @@ def add_action(
 def remove_aim(aim: StrategyAim, *, actor: Actor, now: datetime) -> None:
     """Take an aim out of a draft, with its actions."""
     require_unfrozen(aim.strategy)
+    strike_thoughts([aim], now=now)
     renumber_parts([each for each in aim.strategy.aims if each is not aim])
     delete_aim(aim)
     audit.record(StrategyAuditAction.EDITED, aim.strategy, actor=actor, now=now)
@@ -236,6 +232,7 @@ def remove_action(action: StrategyAction, *, actor: Actor, now: datetime) -> Non
     """Take an action out of a draft."""
     strategy = action.aim.strategy
     require_unfrozen(strategy)
+    strike_thoughts(actions=[action], now=now)
     renumber_parts([each for each in action.aim.actions if each is not action])
     delete_action(action)
     audit.record(StrategyAuditAction.EDITED, strategy, actor=actor, now=now)
@@ -245,14 +242,12 @@ def delete_aim(aim: StrategyAim) -> None:
     """Delete an aim with its actions."""
     for action in aim.actions:
         delete_action(action)
-    require_unused(ConsultationAnswer.aim_id, aim.id)
     db.session.flush()
     db.session.delete(aim)
 
 
 def delete_action(action: StrategyAction) -> None:
     """Delete an action. What was told of it stays with the versions that go on with it, if any."""
-    require_unused(ConsultationAnswer.action_id, action.id)
     own = select(StrategyReading).where(StrategyReading.action_id == action.id)
     readings = db.session.scalars(own).all()
     if heir := hand_on_history(action):
@@ -275,18 +270,13 @@ def hand_on_history(action: StrategyAction) -> StrategyAction | None:
     return heir
 
 
-def require_unused(column: InstrumentedAttribute[UUID | None], id: UUID) -> None:
-    """Refuse to remove what thoughts went into: their givers were told, or will be."""
-    if db.session.scalar(select(ConsultationAnswer.id).where(column == id).limit(1)):
-        raise Refused(IN_USE)
-
-
 def discard_strategy(strategy: Strategy, *, actor: Actor, now: datetime) -> None:
     """Throw a draft away that only staff read."""
     lock(strategy)
     if strategy.state is not StrategyState.DRAFT:
         raise Refused(READ_ALREADY)
     audit.record(StrategyAuditAction.DISCARDED, strategy, actor=actor, now=now)
+    strike_thoughts(strategy.aims, now=now)
     for aim in strategy.aims:
         delete_aim(aim)
     db.session.flush()

@@ -1,7 +1,8 @@
-"""A resolution that a later item of the same meeting replaces was adopted all the same."""
+"""What minutes say of resolutions that their meeting replaces."""
 
 from unittest.mock import patch
 
+import pytest
 from sqlalchemy import select
 
 from portal.governance.meetings import documents
@@ -9,7 +10,7 @@ from portal.models import Resolution
 from tests.factories.base import days
 
 
-def test_it_stays_in_the_minutes(browser, session, make, past_meeting, kari):
+def test_one_that_a_later_item_replaces_stays_in_them(browser, session, make, past_meeting, kari):
     [first] = past_meeting.items
     again = {"position": 2, "proposal": "Borrow half.", "created_at": days(-3)}
     second = make.AgendaItem(meeting=past_meeting, **again)
@@ -29,3 +30,22 @@ def test_it_stays_in_the_minutes(browser, session, make, past_meeting, kari):
         browser.get("governance.minutes_document", id=past_meeting.id)
     [resolution] = write_pdf.call_args.args[2]["items"][0]["resolutions"]
     assert resolution["heading"].endswith(f"replaced by {earlier.replaced_by.number}")
+
+
+@pytest.mark.parametrize("corrections", [0, 2])
+def test_one_of_an_earlier_meeting_is_named(browser, make, past_meeting, kari, corrections):
+    [item] = past_meeting.items
+    last = make.Resolution(body=past_meeting.body, number="2019-4", decided_on=days(-400).date())
+    browser.sign_in(kari)
+    for number in range(corrections + 1):
+        answers = {"outcome": "adopted", "text": f"Borrow {number}.", "replaces_id": str(last.id)}
+        browser.fill("governance.resolve", answers, id=item.id)
+        last = last.replaced_by
+    browser.fill("governance.write_minutes", {"minutes_text": "Talked."}, id=item.id)
+    browser.send("governance.send_minutes", id=past_meeting.id)
+    for endpoint in ("governance.meeting", "governance.minutes"):
+        assert "It replaces resolution 2019-4." in browser.get(endpoint, id=past_meeting.id).text
+    with patch.object(documents, "write_pdf", wraps=documents.write_pdf) as write_pdf:
+        browser.get("governance.minutes_document", id=past_meeting.id)
+    [resolution] = write_pdf.call_args.args[2]["items"][0]["resolutions"]
+    assert resolution["heading"].endswith("replaces 2019-4")
