@@ -29,7 +29,7 @@ NOTES = (
     ("closed", N_("closed: %(number)s")),
     ("sold", N_("sold, without a figure: %(number)s")),
     ("unreachable", N_("not reached: %(number)s")),
-    ("silent", N_("no answer both times: %(number)s")),
+    ("silent", N_("an answer is missing: %(number)s")),
     ("incomparable", N_("cannot be compared: %(number)s")),
 )
 

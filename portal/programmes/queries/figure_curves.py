@@ -15,6 +15,7 @@ from portal.models import (
     Figure,
     FigureRequest,
     FigureRequestState,
+    FigureSource,
     FigureUnit,
     FigureValue,
     Participation,
@@ -24,6 +25,7 @@ from portal.programmes.queries.figure_requests import UNANSWERED, own_token
 from portal.programmes.queries.owed_figures import is_owed
 from portal.programmes.queries.portfolio_scope import is_second_place, valid_or_null
 from portal.programmes.rules.portfolio import find_middle_half
+from portal.programmes.rules.register_figures import accounts_year
 
 #: So many points of a curve are shown: the first, and the newest.
 POINTS = 6
@@ -167,4 +169,7 @@ def make_point(row: OwnRow, *, in_thousands: bool) -> Point:
     hundredths = row.FigureValue.hundredths
     decimals = 0 if in_thousands and hundredths >= THOUSANDS else 2
     value = round(hundredths / (100_000 if in_thousands else 100), decimals)
-    return Point(write_month(row.FigureRequest.as_of), value)
+    # Annual accounts may be older than what the company typed before them.
+    is_looked_up = row.FigureValue.source is FigureSource.REGISTER
+    year = accounts_year(row.FigureValue.source_note) if is_looked_up else ""
+    return Point(year or write_month(row.FigureRequest.as_of), value)

@@ -27,8 +27,6 @@ from portal.models import (
     FigureMoment,
     FigureRequest,
     FigureRequestState,
-    FigureSource,
-    FigureValue,
     MergeRecord,
     MergeState,
     Organisation,
@@ -254,13 +252,10 @@ def earlier_requests(place: Participation | Application) -> Sequence[ResultRow]:
 
 
 def was_reached_since(organisation_id: UUID, day: date, *, noted_at: datetime) -> bool:
-    """Tell whether a company has answered about a later day, or by itself after `noted_at`."""
-    by_itself = FigureRequest.values.any(
-        and_(FigureValue.source == FigureSource.COMPANY, FigureValue.created_at > noted_at)
-    )
+    """Tell whether a company has answered about a later day, or at all after `noted_at`."""
     later = exists().where(
         FigureRequest.organisation_id == organisation_id,
-        or_(FigureRequest.as_of > day, by_itself),
+        or_(FigureRequest.as_of > day, FigureRequest.answered_at > noted_at),
         FigureRequest.answered_at.is_not(None),
         FigureRequest.fate.is_distinct_from(CompanyFate.UNREACHABLE),
     )

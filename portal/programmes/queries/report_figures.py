@@ -105,9 +105,8 @@ def changes_by_company(
 ) -> Mapping[str, Mapping[UUID, FigureChange]]:
     """Compare the start with the last day of a report, by key of the figure and company."""
     by_key = {figure.key: figure for figure in requested}
-    today = min(period.to_on, period.today)  # who still has time to answer is not silent
     statement = select_starts_and_nows(
-        programme, requested, today=today, until=period.to_on, actor=TEAM
+        programme, requested, today=period.today, until=period.to_on, actor=TEAM
     )
     rows = db.session.execute(statement.add_columns(First.organisation_id))
     changes: dict[str, dict[UUID, FigureChange]] = defaultdict(dict)

@@ -46,8 +46,8 @@ def test_every_number_of_the_report_is_what_the_rows_of_the_demo_add_up_to(demo_
     assert {
         each.key: each.before for each in all_numbers if each.before is not None
     } == AT_THE_START
-    # Lydhaven was sold and Rundskue silent; Glasskartet still had time on the last day.
-    assert [(len(each.who), each.asked) for each in all_numbers if each.name] == [(2, 4)] * 3
+    # Lydhaven was sold; Rundskue and Glasskartet each lack an answer.
+    assert [(len(each.who), each.asked) for each in all_numbers if each.name] == [(2, 5)] * 3
 
 
 def test_its_document_can_be_read_out_in_both_languages(demo_app):

@@ -1,6 +1,6 @@
 """Two reports to a funder do not give away where one company began."""
 
-from datetime import date
+from datetime import UTC, date, datetime
 from io import BytesIO
 
 import pytest
@@ -239,3 +239,25 @@ def test_from_the_start_to_now_the_closed_count_as_none_and_the_silent_not_at_al
     said = page.select_one("[aria-labelledby=figures] .facts").text
     assert "5 → 5" in said
     assert "2 of 5 companies" in said
+
+
+@pytest.mark.parametrize(("made_on", "covers"), [(2, "3 of 3"), (20, "3 of 6")])
+def test_who_was_asked_in_december_is_silent_once_their_time_is_over(
+    at, app, browser, session, make, programme, figure, report_jobs, made_on, covers
+):
+    cohort = make.Cohort(programme=programme, starts_on=date(2025, 1, 1))
+    places = [make.Participation(cohort=cohort, joined_on=date(2025, 1, 1)) for _ in range(6)]
+    for place in places:
+        report_jobs(place, 1, 2)
+    for place in places[:3]:
+        report_jobs(place, 12, 5)
+    for place in places[3:]:
+        days = {"as_of": date(2025, 12, 15), "due_on": date(2026, 1, 5)}
+        asked = make.FigureRequest(participation=place, **days)
+        session.execute(insert(requested_figure).values(request_id=asked.id, figure_id=figure.id))
+    now = datetime(2026, 1, made_on, 12, tzinfo=UTC)
+    at(now)
+    browser.sign_in(make.staff("programmes"), now=now)
+    report = made(app, browser, session, programme, from_on="2025-01-01", to_on="2025-12-31")
+    [row] = [each for each in workbook_of(browser, report)["Numbers"] if each[1] == figure.name_en]
+    assert row[-1] == f"{covers} companies"

@@ -90,7 +90,7 @@ def test_the_portfolio_counts_those_who_answered_both_times(
     browser.sign_in(team)
     page = browser.get("programmes.cohort_figures", id=cohort.id)
     change = cells(page, "From the start to now")
-    assert change[1] == "2 of 3 companies: 5 → 5 jobs closed: 1, no answer both times: 1"
+    assert change[1] == "2 of 3 companies: 5 → 5 jobs closed: 1, an answer is missing: 1"
     assert "9 → 5" not in page.text
     assert cells(page, "At the end") == ["Employees", "5", "2.5", "2 of 3"]
     assert who_answered(page) == ["Bb Not answered", "Aa Accepted", "Cc Closed down Accepted"]
@@ -110,7 +110,7 @@ def test_a_request_that_still_waits_for_its_answer_is_not_now(
     later(2027, 9, 14)  # the last day to answer about the first year after the programme
     assert change_of(browser, team, cohort) == "1 of 1 company: 2 → 5 jobs"
     later(2027, 9, 15)
-    assert change_of(browser, team, cohort) == "Nothing to compare yet no answer both times: 2"
+    assert change_of(browser, team, cohort) == "Nothing to compare yet an answer is missing: 2"
 
 
 @pytest.mark.both_databases
@@ -121,7 +121,7 @@ def test_what_adds_up_is_what_came_since_the_start(
     report_jobs("Aa", 100, 5, 7)
     report_jobs("Bb", 1, 3, None)
     later(2027, 12, 1)
-    change = "1 of 2 companies: 12 jobs since the start no answer both times: 1"
+    change = "1 of 2 companies: 12 jobs since the start an answer is missing: 1"
     assert change_of(browser, team, cohort) == change
 
 
@@ -274,7 +274,7 @@ def test_where_nobody_answered_no_sum_is_told(browser, report_jobs, later, team,
     later(2026, 12, 1)
     browser.sign_in(team)
     change = cells(browser.get("programmes.cohort_figures", id=cohort.id), "From the start to now")
-    assert change[1] == "Nothing to compare yet no answer both times: 1"
+    assert change[1] == "Nothing to compare yet an answer is missing: 1"
 
 
 def test_the_file_keeps_numbers_and_empty_cells(browser, report_jobs, team, cohort):

@@ -16,6 +16,7 @@ from tests.feature.programmes.figures.request_steps import (
     newest_link,
     record,
 )
+from tests.feature.programmes.records import mails
 
 pytestmark = pytest.mark.both_databases
 
@@ -152,3 +153,27 @@ def test_a_typed_start_is_compared_with_accounts_of_years_later(
     answer_on((2029, 8, 31), {"figure_employees": "3"})  # and confirms the turnover that is shown
     assert ("turnover", 1, 9_000_000_00, "register") in figure_values(session)
     assert "NOK 200,000 → NOK 9,000,000" in portfolio()
+
+
+def test_a_curve_names_the_year_of_annual_accounts(
+    browser, session, link, answer_on, company, founder, place
+):
+    browser.fill("figures.answer", {"figure_turnover": "1700000"}, token=link)
+    session.add(accounts(company, datetime(2026, 7, 1, tzinfo=UTC), turnover=1_000_000))
+    answer_on((2026, 8, 31), {"figure_employees": "3"})
+    browser.sign_in(founder, now=clock.now())
+    page = browser.get("programmes.participation", id=place.id)
+    assert [each.text for each in page.select("figure th[scope=row]")][-2:] == ["Mar ’26", "2025"]
+
+
+def test_nobody_is_asked_to_call_a_company_that_is_known_to_be_bankrupt(
+    session, later, run_jobs, team, place, company
+):
+    place.left_on, place.state = date(2026, 8, 31), "graduated"
+    later(2027, 3, 1)
+    session.add(record(company, clock.now(), bankrupt=True))
+    for day in ((8, 31), (9, 15), (9, 22), (9, 29)):
+        later(2027, *day)
+        run_jobs()
+    assert session.scalars(select(FigureRequest.fate)).all() == ["closed"]
+    assert team.email not in dict(mails(session))
