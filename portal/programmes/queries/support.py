@@ -7,7 +7,17 @@ from datetime import datetime
 from math import ceil
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, String, cast, exists, func, select
+from sqlalchemy import (
+    ColumnElement,
+    Select,
+    SQLColumnExpression,
+    String,
+    cast,
+    exists,
+    func,
+    select,
+)
+from sqlalchemy.orm import joinedload
 
 from portal.aid.queries.ledger import (
     OUR_GRANTS,
@@ -29,8 +39,10 @@ from portal.models import (
     AidKind,
     AidScheme,
     AnySelect,
+    Application,
     Cohort,
     MentorSession,
+    Offer,
     OfferState,
     Organisation,
     Participation,
@@ -327,12 +339,40 @@ def part_of(entry: AidEntry) -> str | None:
 
 def held_hours(place: Participation) -> int:
     """Return how many hours a company has had with mentors, a begun one counted whole."""
-    minutes = select(func.coalesce(func.sum(MentorSession.minutes), 0)).where(
-        MentorSession.participation_id == place.id,
+    return ceil(int(db.session.scalar(select_held_minutes(place.id)) or 0) / 60)
+
+
+def select_held_minutes(place_id: UUID | SQLColumnExpression[UUID]) -> Select[int]:
+    """Select how long a company has been with mentors."""
+    return select(func.coalesce(func.sum(MentorSession.minutes), 0)).where(
+        MentorSession.participation_id == place_id,
         MentorSession.state == SessionState.HELD,
         ~DISPUTED,  # no aid is granted for an hour of which one side says that it was not held
     )
-    return ceil(int(db.session.scalar(minutes) or 0) / 60)
+
+
+def places_with_ungranted_hours(which: ColumnElement[bool], *, actor: Actor) -> list[Participation]:
+    """Return those places that bring hours as aid, and whose companies have had more of them."""
+    minutes = select_held_minutes(Participation.id).scalar_subquery()
+    offers = joinedload(Participation.application).selectinload(Application.offers)
+    places = (
+        Participation.visible_to(actor)
+        .add_columns(minutes)
+        .where(which, minutes > 0)
+        .options(joinedload(Participation.agreement), offers.joinedload(Offer.agreement))
+        .options(joinedload(Participation.organisation))
+        .order_by(Participation.id)
+    )
+    return [place for place, held in db.session.execute(places) if is_beyond_hours(place, held)]
+
+
+def is_beyond_hours(place: Participation, minutes: int) -> bool:
+    """Tell whether so many minutes are more than were granted; most places need no statement."""
+    lines = [line for line in agreed_lines(place) if line.what is SupportKind.HOURS]
+    agreed = sum(line.quantity for line in lines)
+    if minutes <= 60 * agreed or not any(line.value for line in lines):
+        return False
+    return use_of(place, SupportKind.HOURS, lines, entries=entries_about(place)).beyond > 0
 
 
 def has_unsettled_hours(place: Participation, *, now: datetime) -> bool:

@@ -5,7 +5,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.core.errors import Mistake
-from portal.models import Cohort
+from portal.models import Cohort, Participation
 from portal.programmes import policy
 from portal.programmes.forms.cohort_endings import EndCohortForm, ReopenCohortForm
 from portal.programmes.queries import cohort_endings as queries, programmes as programme_queries
@@ -14,7 +14,10 @@ from portal.programmes.rules import cohort_endings as rules
 from portal.programmes.rules.cohorts import is_for_the_record
 from portal.programmes.service import cohort_endings as service
 from portal.programmes.views.blueprint import bp
-from portal.programmes.views.flashes import warn_of_companies_without_reader
+from portal.programmes.views.flashes import (
+    warn_of_companies_without_reader,
+    warn_of_ungranted_hours,
+)
 from portal.programmes.workflow import COHORT
 from portal.web.access import allows, current_actor, request_time
 
@@ -30,6 +33,7 @@ def end_cohort(ending: CohortEnding, form: EndCohortForm) -> ResponseReturnValue
         message = _("The cohort is over, and everybody concerned is told.")
         flash(_("Saved.") if unreached or is_for_the_record(cohort) else message, "good")
         warn_of_companies_without_reader(unreached)
+        warn_of_ungranted_hours(Participation.cohort_id == cohort.id)
         return redirect(url_for(".manage_cohort", id=cohort.id))
     if form.ending.parts.fingerprint != ending.parts.fingerprint:  # somebody was first
         form = EndCohortForm.about(ending)

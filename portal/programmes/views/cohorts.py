@@ -49,7 +49,7 @@ from portal.programmes.rules.offers import OVER, no_free_place
 from portal.programmes.rules.register_figures import closure_figure
 from portal.programmes.service import cohort_days, cohorts as service, returns
 from portal.programmes.views.blueprint import bp
-from portal.programmes.views.flashes import flash_applicant_told
+from portal.programmes.views.flashes import flash_applicant_told, warn_of_ungranted_hours
 from portal.programmes.workflow import PARTICIPATION
 from portal.web.access import allows, current_actor, request_time, sees
 from portal.web.flashes import flash_read_by
@@ -233,6 +233,8 @@ def move_participation(moved: ParticipationMove) -> ResponseReturnValue:
         moved.participation, moved.move, actor=current_actor(), now=request_time()
     )
     flash(_("Saved."))
+    if moved.move == "graduate":
+        warn_of_ungranted_hours(Participation.id == moved.participation.id)
     return redirect_to_cohort(moved.participation.id)
 
 
@@ -259,6 +261,7 @@ def finish_participation(
         now=request_time(),
     )
     flash_told(participation, _("The company has finished without graduating, and it is told."))
+    warn_of_ungranted_hours(Participation.id == participation.id)
     return redirect_to_cohort(participation.id)
 
 

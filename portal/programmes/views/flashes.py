@@ -1,9 +1,10 @@
-"""The message after a deed that a company is written to about."""
+"""Messages after a deed: who is written to about it, and what is left to see to."""
 
 from collections.abc import Sequence
 
 from flask import flash
 from flask_babel import gettext as _
+from sqlalchemy import ColumnElement
 
 from portal.core.wording import list_names
 from portal.models import (
@@ -20,6 +21,7 @@ from portal.programmes.queries.applications import applicants_to_notify
 from portal.programmes.queries.calls import applicants_without_reader
 from portal.programmes.queries.cohort_sessions import companies_without_reader
 from portal.programmes.queries.mentor_people import people_of_company, people_of_mentoring
+from portal.programmes.queries.support import places_with_ungranted_hours
 from portal.web.access import current_actor, request_time
 from portal.web.flashes import flash_read_by, warn_of_unreached
 
@@ -75,3 +77,15 @@ def warn_of_companies_without_reader(names: Sequence[str]) -> None:
     if names:
         listed = translate_sentence(list_names(names))
         flash(_("Nobody can be written to at: %(names)s.", names=listed), "warning")
+
+
+def warn_of_ungranted_hours(which: ColumnElement[bool]) -> None:
+    """Name the companies whose part ends with more hours than their aid covers."""
+    if places := places_with_ungranted_hours(which, actor=current_actor()):
+        names = list_names([place.organisation.display_name for place in places])
+        text = _(
+            "More hours with mentors were held than the place brings: %(names)s. To grant them as"
+            " aid, open “Hours that the place brings” on the company’s page.",
+            names=translate_sentence(names),
+        )
+        flash(text, "wait")

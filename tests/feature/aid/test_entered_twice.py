@@ -153,11 +153,18 @@ def test_aid_from_others_that_a_linked_company_lists_is_asked_about(browser, ses
     assert total(session) == 10_000
 
 
-@pytest.mark.parametrize("amount", ["5000", "4000"])
-def test_confirming_a_link_warns_of_aid_that_both_companies_list(browser, make, place, amount):
+@pytest.mark.parametrize(
+    ("amount", "day", "is_twice"),
+    [("5000", DAY, True), ("4000", DAY, False), ("5000", days(-1500).date(), False)],
+    ids=["the same", "another sum", "too old to count"],
+)
+def test_confirming_a_link_warns_of_aid_that_both_companies_list(
+    browser, make, place, amount, day, is_twice
+):
     link = make.ControlLink(parent=place.organisation, state="proposed", judged_at=None)
-    browser.fill("aid.enter_earlier", OF_OTHERS, slug="fjordlyd")
-    browser.fill("aid.enter_earlier", IN_NORWEGIAN | {"amount": amount}, slug=link.child.slug)
+    aid = OF_OTHERS | {"granted_on": str(day)}
+    browser.fill("aid.enter_earlier", aid, slug="fjordlyd")
+    browser.fill("aid.enter_earlier", aid | {"amount": amount}, slug=link.child.slug)
     browser.send("aid.confirm_link", id=link.id)
     page = browser.get("aid.account", slug=link.child.slug)
-    assert ("it counts twice now" in page.text) is (amount == "5000")
+    assert ("it counts twice now" in page.text) is is_twice

@@ -182,13 +182,13 @@ def test_the_worth_of_a_place_is_not_of_a_year_long_before_it(browser, early):
 
 
 @pytest.mark.parametrize("state", ["proposed", "confirmed"])
-def test_a_company_leaves_out_only_aid_that_counts_already(browser, make, place, head, state):
+def test_a_company_leaves_out_only_the_aid_of_linked_ones(browser, make, place, head, state):
     parent = make.Organisation(display_name="Mor")
     judged_at = BEGINS if state == "confirmed" else None
     make.ControlLink(child=place.organisation, parent=parent, state=state, judged_at=judged_at)
     browser.sign_in(head)
     page = browser.get("aid.declare", slug=place.organisation.slug)
-    assert ("Of the aid to Mor, list only what is not" in page.text) is (state == "confirmed")
+    assert ("Leave out Mor: that aid belongs on their own" in page.text) is (state == "confirmed")
 
 
 def test_a_payment_to_come_is_not_entered_as_spent(browser, session, make, on):
