@@ -5,7 +5,7 @@ from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from flask import url_for
-from sqlalchemy import String, case, cast, exists, func, literal, select
+from sqlalchemy import ColumnElement, String, case, cast, exists, false, func, literal, select
 
 from portal.core.hooks import hook_into
 from portal.core.wording import N_, Bilingual, Sentence
@@ -109,14 +109,32 @@ def closed_consultation(row: DeskRow) -> DeskItem:
     )
 
 
+def is_own_reading() -> ColumnElement[bool]:
+    """Return the condition for a progress report of the enclosing action, in any version."""
+    return StrategyReading.action_id == func.coalesce(StrategyAction.first_id, StrategyAction.id)
+
+
+def is_done(*, now: datetime) -> ColumnElement[bool]:
+    """Return the condition for an action whose day is past and whose newest figure is at target."""
+    target, upwards = StrategyAction.target, StrategyAction.target > StrategyAction.start
+    is_met = case((upwards, StrategyReading.value >= target), else_=StrategyReading.value <= target)
+    newest = (
+        select(is_met)
+        .where(is_own_reading(), StrategyReading.value.is_not(None))
+        .order_by(StrategyReading.read_on.desc(), StrategyReading.id.desc())
+        .limit(1)
+        .correlate(StrategyAction)
+    )
+    is_past = StrategyAction.due_on < rules.local_day(now=now)
+    return func.coalesce(is_past & newest.scalar_subquery(), false())
+
+
 def silent_actions(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the actor's actions in force that have no recent progress report."""
     if not actor.may_own_tasks:
         return None
     cutoff = rules.local_day(now=now) - UPDATE_EVERY
-    of_action = StrategyReading.action_id == func.coalesce(
-        StrategyAction.first_id, StrategyAction.id
-    )
+    of_action = is_own_reading()
     has_update = exists().where(of_action, StrategyReading.read_on > cutoff)
     last = select(func.max(StrategyReading.read_on)).where(of_action).correlate(StrategyAction)
     since = {"text": cast(last.scalar_subquery(), String), "at": StrategyAction.created_at}
@@ -131,6 +149,7 @@ def silent_actions(*, actor: Actor, now: datetime) -> DeskQuery | None:
             StrategyAction.owner_id == actor.id,
             Strategy.state == StrategyState.ADOPTED,
             ~has_update,
+            ~is_done(now=now),
         )
     )
 
@@ -142,7 +161,8 @@ def left_actions(*, actor: Actor, now: datetime) -> DeskQuery | None:
     title = {"name_en": StrategyAction.title_en, "name_nb": StrategyAction.title_nb}
     query = select(*columns(id=StrategyAction.id, **title)).select_from(StrategyAction)
     whole = query.join(StrategyAction.aim).join(StrategyAim.strategy).join(StrategyAction.owner)
-    return whole.where(Strategy.state == StrategyState.ADOPTED, has_left(now=now))
+    in_force = Strategy.state == StrategyState.ADOPTED
+    return whole.where(in_force, has_left(now=now), ~is_done(now=now))
 
 
 def left_action(row: DeskRow) -> DeskItem:

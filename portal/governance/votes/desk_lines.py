@@ -22,7 +22,8 @@ from portal.models import (
 from portal.web.panels import DeskItem
 
 NO_EMPTY_SEAT = N_(
-    "“%(body)s” had no empty seat. End one, then appoint them or give them another term."
+    "“%(body)s” had no empty seat. Hand on the seat of whoever leaves, or their own. Appoint them"
+    " if one is empty by now."
 )
 OF_BALLOT = {"id": Ballot.id, "name_en": Ballot.title_en, "name_nb": Ballot.title_nb}
 

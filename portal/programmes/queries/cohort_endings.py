@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import TypeVar
 from uuid import UUID
 
-from sqlalchemy import Select, and_, exists, or_, select
+from sqlalchemy import Label, Select, and_, exists, or_, select
 
 from portal.extensions import db
 from portal.models import (
@@ -35,6 +35,7 @@ from portal.models import (
 )
 from portal.models.base import is_one_of
 from portal.platform.auth.who import request_time
+from portal.platform.cluster import today
 from portal.platform.versions import short_hash
 from portal.programmes.audit_actions import CohortAction, MentorAction, ProgrammeAction
 from portal.programmes.queries import programmes
@@ -43,6 +44,7 @@ from portal.programmes.queries.cohort_sessions import companies_without_reader, 
 from portal.programmes.queries.cohorts import lock_cohort
 from portal.programmes.queries.figure_requests import UNANSWERED
 from portal.programmes.queries.owed_figures import is_owed
+from portal.programmes.queries.report_sections import is_planned_anew, never_comes_due
 from portal.programmes.rules.cohorts import EDITABLE, PRESENT, is_for_the_record
 
 #: How a company's part in a cohort ends.
@@ -139,11 +141,6 @@ def companies(cohort: Cohort) -> Sequence[ResultRow]:
     That is milestones to reach or to be read, figures that it owes or that nobody has read, and
     hours with mentors; and whether it achieved all its milestones, if it has any.
     """
-    theirs = exists().where(Milestone.participation_id == Participation.id)
-    unsettled = theirs.where(Milestone.state.in_(EDITABLE))
-    unread = theirs.where(Milestone.state == MilestoneState.SUBMITTED)
-    achieved = theirs.where(Milestone.state == MilestoneState.ACHIEVED)
-    others = theirs.where(Milestone.state.not_in((MilestoneState.ACHIEVED, MilestoneState.DROPPED)))
     figures = exists().where(FigureRequest.participation_id == Participation.id)
     owes = figures.where(is_owed())
     answered = figures.where(FigureRequest.state == FigureRequestState.ANSWERED)
@@ -156,16 +153,31 @@ def companies(cohort: Cohort) -> Sequence[ResultRow]:
         select(
             Participation.id, Participation.state, Participation.organisation_id,
             Participation.agreement_id, Participation.signed_at,
-            Organisation.display_name, unsettled.label("unsettled"),
-            unread.label("unread"), owes.label("owes_figures"), booked.label("has_booked"),
-            answered.label("unread_figures"),
-            and_(achieved, ~others).label("achieved_all"),
+            Organisation.display_name, owes.label("owes_figures"), booked.label("has_booked"),
+            answered.label("unread_figures"), *milestone_flags(),
         )
         .join(Participation.organisation)
         .where(Participation.cohort_id == cohort.id, Participation.state.in_(PRESENT))
         .order_by(Organisation.name_key, Participation.id)
     )  # fmt: skip
     return db.session.execute(statement).all()
+
+
+def milestone_flags() -> Sequence[Label[bool]]:
+    """Return how the milestones of a company stand.
+
+    As in a funder's report, a dropped one whose day has come is not achieved, unless given again.
+    """
+    theirs = exists().where(Milestone.participation_id == Participation.id)
+    is_achieved = Milestone.state == MilestoneState.ACHIEVED
+    left_out = is_planned_anew() | never_comes_due(today(now=request_time()))
+    falls_short = theirs.where(~is_achieved, ~left_out)
+    return (
+        theirs.where(Milestone.state.in_(EDITABLE)).label("unsettled"),
+        theirs.where(Milestone.state == MilestoneState.SUBMITTED).label("unread"),
+        theirs.where(Milestone.state == MilestoneState.MISSED).label("missed"),
+        and_(theirs.where(is_achieved), ~falls_short).label("achieved_all"),
+    )
 
 
 def promised_applications(cohort: Cohort) -> Sequence[ResultRow]:

@@ -86,8 +86,8 @@ class FollowedCompany:
 
     @property
     def next_milestone(self) -> MilestoneGroup | None:
-        """The milestone that is due next."""
-        return self.milestones.get(None)
+        """The milestone that is due next, while the company takes part."""
+        return self.milestones.get(None) if self.state in PRESENT else None
 
     @property
     def heard_on(self) -> date:

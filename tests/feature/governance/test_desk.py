@@ -201,3 +201,26 @@ def test_the_end_of_a_seat_that_does_not_count_leads_to_no_closed_page(browser, 
     browser.sign_in(person)
     browser.get("governance.body", slug="closed", expect=404)
     assert "Your term in “Prices” ends" not in browser.get("site.desk").text
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(
+    ("ends", "due_in", "values", "is_done"),
+    [
+        ((0, 5), -9, [2, 5], True),
+        ((9, 5), -9, [4], True),
+        ((0, 5), -9, [5, 4], False),
+        ((0, 5), 9, [5], False),
+        ((0, 5), None, [5], False),
+        ((0, 5), -9, [], False),
+    ],
+)
+def test_an_action_that_is_done_is_on_no_desk(office, make, ends, due_in, values, is_done):
+    due_on = due_in and days(due_in).date()
+    action = make.StrategyAction(start=ends[0], target=ends[1], due_on=due_on)
+    for number, value in enumerate(values):
+        make.StrategyReading(action_id=action.id, value=value, read_on=days(number - 200).date())
+    assert ("Choose who answers for" not in office.get("site.desk").text) is is_done
+    make.BodySeat(person=action.owner)
+    office.sign_in(action.owner)
+    assert ("How far is" not in office.get("site.desk").text) is is_done

@@ -107,7 +107,7 @@ def former_seats(body: Body, mark: str | None, *, actor: Actor, now: datetime) -
         BodySeat.visible_to(actor)
         .with_only_columns(
             BodySeat.id, BodySeat.role, BodySeat.starts_at, BodySeat.ends_at,
-            Person.name, Organisation.display_name,
+            BodySeat.deputy_of_id, Person.name, Organisation.display_name,
         )
         .join(Person, BodySeat.person_id == Person.id)
         .outerjoin(Organisation, BodySeat.organisation_id == Organisation.id)

@@ -97,8 +97,8 @@ def certify_ballot(ballot: Ballot, form: CertifyForm) -> ResponseReturnValue:
 def describe_certification(certified: service.Certification) -> None:
     """Say what it means that somebody certified a protocol."""
     if certified.unseated:
-        text = _("Certified. The body has no empty seat for %(names)s: end one, then appoint them"
-                 " or give them another term.",
+        text = _("Certified. The body has no empty seat for %(names)s: hand on the seat of"
+                 " whoever leaves, or their own.",
                  names=", ".join(certified.unseated))  # fmt: skip
         flash(text, "wait")
     elif certified.by_two:

@@ -117,3 +117,10 @@ def test_a_member_with_a_next_term_becomes_chair_with_her_deputy(
     office.fill("governance.appoint", answers, slug=group.slug)
     [standing_in] = seats(session, person=deputy, ends_at=None)
     assert standing_in.deputy_of.role is SeatRole.CHAIR
+
+
+def test_who_was_a_deputy_is_called_so_among_those_who_sat_here(office, make):
+    seat = make.BodySeat(body__slug="board")
+    make.BodySeat(body=seat.body, deputy_of=seat, ends_at=days(-5))
+    page = office.get("governance.people_of_body", slug="board", past=1)
+    assert page.select_one("main .rows p").text.startswith("Deputy")

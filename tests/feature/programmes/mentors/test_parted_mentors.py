@@ -43,6 +43,13 @@ def test_the_desk_of_who_left_the_pool_leads_to_no_week(browser, team, mentor, o
     assert "Your week as a mentor" not in browser.get("site.desk").text
 
 
+def test_the_page_of_who_left_the_pool_promises_no_hours(browser, team, mentor):
+    browser.sign_in(team)
+    assert "Look again" in browser.get("mentors.mentor", id=mentor.id).text
+    browser.send("mentors.end", id=mentor.id)
+    assert "Look again" not in browser.get("mentors.mentor", id=mentor.id).text
+
+
 def test_a_mentor_does_not_read_what_another_agreed(browser, make, mentor, place, ola):
     held = {"participation": place, "state": SessionState.HELD, "mentor_confirmed_at": days(-1)}
     make.MentorSession(mentor=mentor, starts_at=days(-9), agreed="Call Berg.", **held)
