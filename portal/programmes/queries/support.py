@@ -354,11 +354,12 @@ def select_held_minutes(place_id: UUID | SQLColumnExpression[UUID]) -> Select[in
 def places_with_ungranted_hours(which: ColumnElement[bool], *, actor: Actor) -> list[Participation]:
     """Return those places that bring hours as aid, and whose companies have had more of them."""
     minutes = select_held_minutes(Participation.id).scalar_subquery()
+    is_signed = Participation.agreement_id.is_(None) | Participation.signed_at.is_not(None)
     offers = joinedload(Participation.application).selectinload(Application.offers)
     places = (
         Participation.visible_to(actor)
         .add_columns(minutes)
-        .where(which, minutes > 0)
+        .where(which, minutes > 0, is_signed)
         .options(joinedload(Participation.agreement), offers.joinedload(Offer.agreement))
         .options(joinedload(Participation.organisation))
         .order_by(Participation.id)

@@ -450,17 +450,18 @@ def test_who_grants_more_reads_what_the_company_declared(browser, make, company,
 
 @pytest.mark.both_databases
 @pytest.mark.parametrize("ending", ["graduate", "finish", "complete"])
-@pytest.mark.parametrize(("hours", "granted"), [(2, False), (3, False), (3, True)])
-def test_hours_beyond_the_place_are_named_when_it_ends(
-    browser, make, signed, ending, hours, granted
-):
+@pytest.mark.parametrize("case", ["beyond", "within", "granted", "unsigned"])
+def test_hours_beyond_the_place_are_named_when_it_ends(browser, make, signed, ending, case):
     place = signed(("hours", 2, "small"))
     place.state, place.cohort.state = ParticipationState.ACTIVE, "running"
     place.cohort.starts_on, place.cohort.ends_on = days(-60).date(), days(0).date()
+    minutes = 120 if case == "within" else 180
     make.MentorSession(
-        participation=place, state=SessionState.HELD, starts_at=days(-9), minutes=60 * hours
+        participation=place, state=SessionState.HELD, starts_at=days(-9), minutes=minutes
     )
-    if granted:
+    if case == "unsigned":
+        place.signed_at = None
+    if case == "granted":
         browser.fill("programmes.grant_hours", {"declared": "y"}, id=place.id)
     if ending == "graduate":
         browser.send("programmes.move_participation", id=place.id, move="graduate")
@@ -470,4 +471,7 @@ def test_hours_beyond_the_place_are_named_when_it_ends(
         answers = {"reason": "Over.", f"company_{place.id.hex}": "graduates"}
         browser.fill("programmes.end_cohort", answers, id=place.cohort_id, move="complete")
     is_named = "than the place brings: Fjordlyd" in browser.get("site.desk").text
-    assert is_named is (hours == 3 and not granted)
+    assert is_named is (case == "beyond")
+    if is_named:
+        browser.fill("programmes.grant_hours", {"declared": "y"}, id=place.id)
+        assert "3 of 3" in browser.get("programmes.grant_hours", id=place.id).text
