@@ -7,9 +7,24 @@ from uuid import UUID
 from sqlalchemy import func, select
 
 from portal.aid.pasted_lines import PastedGrant
-from portal.aid.queries.ledger import OUR_GRANTS, join_organisation, left_of
+from portal.aid.queries.ledger import (
+    OUR_GRANTS,
+    all_schemes,
+    counted_with,
+    first_day_counted,
+    join_organisation,
+    left_of,
+)
 from portal.extensions import db
-from portal.models import AidEntry, AidKind, AnySelect, Organisation, Participation, ResultRow
+from portal.models import (
+    AidEntry,
+    AidKind,
+    AnySelect,
+    ControlLink,
+    Organisation,
+    Participation,
+    ResultRow,
+)
 
 
 def select_our_grants(organisation_ids: Collection[UUID]) -> AnySelect:
@@ -56,6 +71,13 @@ def declared_in_group(organisation_ids: Collection[UUID]) -> Sequence[ResultRow]
         left_of(AidEntry.cents) > 0,
     )
     return db.session.execute(declared.group_by(*grant).order_by(*grant)).all()
+
+
+def days_declared_twice(link: ControlLink, *, on: date) -> Sequence[date]:
+    """Return the days of aid from others that still counts, and that several of a group list."""
+    listed = declared_in_group(counted_with(link.parent_id, link.child_id, on=on))
+    since = first_day_counted(all_schemes(), on=on)
+    return [row.granted_on for row in listed if row.companies > 1 and row.granted_on >= since]
 
 
 def entered_with_place(grants: Sequence[PastedGrant]) -> Sequence[PastedGrant]:

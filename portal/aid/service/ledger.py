@@ -397,7 +397,8 @@ def require_not_declared(
         raise Mistake("amount", Sentence(SAME_OF_OTHERS, values))
     # A company is asked to list the aid of its group, too.
     group = doubles.declared_in_group(queries.counted_with(organisation.id, on=today(now=now)))
-    if any(row[:3] == (granted_on, value.amount, value.currency) for row in group):
+    listed = {(row.granted_on, row.amount, row.currency) for row in group}
+    if (granted_on, value.amount, value.currency) in listed:
         raise Mistake("amount", SAME_IN_GROUP)
 
 

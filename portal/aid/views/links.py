@@ -7,8 +7,7 @@ from flask_babel import gettext as _
 from portal.aid import policy
 from portal.aid.forms import LinkEndForm, LinkForm
 from portal.aid.queries import accounts
-from portal.aid.queries.doubles import declared_in_group
-from portal.aid.queries.ledger import all_schemes, counted_with, first_day_counted
+from portal.aid.queries.doubles import days_declared_twice
 from portal.aid.service import undertakings
 from portal.aid.views.blueprint import back_to, bp
 from portal.models import ControlLink, Organisation
@@ -46,10 +45,7 @@ def confirm_link(link: ControlLink, form: Form) -> ResponseReturnValue:
 
 def warn_of_doubles(link: ControlLink) -> None:
     """Say if linked companies list the same aid: each was asked to list that of its group."""
-    on = today(now=request_time())
-    listed = declared_in_group(counted_with(link.parent_id, link.child_id, on=on))
-    since = first_day_counted(all_schemes(), on=on)
-    if days := [row.granted_on for row in listed if row.companies > 1 and row.granted_on >= since]:
+    if days := days_declared_twice(link, on=today(now=request_time())):
         text = _(
             "Several of these companies list the same sum from others on %(days)s. If it is one"
             " grant, it counts twice now: take it back from the company that did not get it.",

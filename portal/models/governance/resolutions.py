@@ -94,12 +94,17 @@ class Resolution(Row):
         return Bilingual(self.text_en or self.text, self.text_nb or self.text)
 
     @property
-    def repealed(self) -> Resolution | None:
-        """What it replaced outside its own item if it was adopted, also by way of corrections."""
-        earlier = self.supersedes if self.outcome is ResolutionOutcome.ADOPTED else None
+    def predecessor(self) -> Resolution | None:
+        """What it replaced outside its own item, also by way of corrections."""
+        earlier = self.supersedes
         while earlier and earlier.item_id and earlier.item_id == self.item_id:
             earlier = earlier.supersedes
         return earlier
+
+    @property
+    def repealed(self) -> Resolution | None:
+        """Its predecessor, if it was adopted."""
+        return self.predecessor if self.outcome is ResolutionOutcome.ADOPTED else None
 
     def successor_among(self, shown: Sequence[Resolution]) -> Resolution | None:
         """Return which of those of its meeting took its place, also by way of corrections."""

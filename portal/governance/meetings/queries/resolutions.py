@@ -190,14 +190,7 @@ def latest_in_place_of(old: Resolution) -> Resolution:
 
 def left_without_successor(correction: Resolution) -> Resolution | None:
     """Return what an item replaced earlier, if a correction says that it adopted nothing."""
-    if correction.outcome is ResolutionOutcome.ADOPTED:
-        return None
-    earlier = correction
-    while earlier.item_id == correction.item_id:
-        if earlier.supersedes_id is None:
-            return None
-        earlier = db.session.get_one(Resolution, earlier.supersedes_id)
-    return earlier
+    return None if correction.outcome is ResolutionOutcome.ADOPTED else correction.predecessor
 
 
 def neighbours(of: Resolution, *, actor: Actor | None) -> Mapping[UUID | None, Resolution]:
