@@ -262,7 +262,9 @@ def strategy_review(at: AsOf) -> Reading:
         .where(StrategyReview.created_at <= at.now)
         .order_by(StrategyReview.year.desc())
     ).all()
-    recent = [review for review in reviews if review.year >= at.today.year - 1]
+    # Nobody has reviewed the last year on New Year's Day.
+    oldest_year = months_after(at.today, -YEARLY_MONTHS).year
+    recent = [review for review in reviews if review.year >= oldest_year]
     return Reading(
         value=exists(strategy and recent),
         lacks="" if fresh else OLD_STRATEGY,
@@ -430,8 +432,8 @@ CALCULATIONS = (
         key="strategy_review",
         label=N_("Review of the strategy"),
         unit=IndicatorUnit.PRESENT,
-        formula=N_("It takes a strategy that was adopted, and a review of this year or the last."
-                   " Reviews in all: %(reviews)s."),
+        formula=N_("It takes a strategy that was adopted, and a review of this year or the last;"
+                   " until April, one of the year before will do. Reviews in all: %(reviews)s."),
         todo=N_("Write what went well in the year, what did not, and what changes."),
         endpoint="governance.strategy",
         work_out=strategy_review,

@@ -138,6 +138,14 @@ def test_a_review_is_of_this_year_or_the_last(read, make, strategy):
     )
 
 
+def test_the_review_of_the_last_year_has_until_april(read, make, at, strategy):
+    make.StrategyReview(created_at=NOW, strategy=strategy, year=2025)
+    at(datetime(2027, 3, 31, 10, tzinfo=UTC))
+    assert read("strategy_review")[0] == 1
+    at(datetime(2027, 4, 1, 10, tzinfo=UTC))
+    assert read("strategy_review")[0] == 0
+
+
 def test_a_consultation_that_is_open_is_not_listed_as_closed(app):
     listed = {"counted": [["How are we?", "", "", "2040-01-04", 3]]}
     with app.test_request_context():
