@@ -36,8 +36,9 @@ APPROVE = (
 )
 BY_HAND = (
     N_("Waiting for a place at %(event)s: %(number)s"),
-    N_("Free places are not offered by themselves any more. Look whether one is free."),
+    N_("A place is free, and is not offered by itself any more. Offer it."),
 )
+NONE_FREE = N_("No place is free. If one becomes free, you offer it yourself.")
 CLOSES = (
     N_("Registration for %(event)s closes"),
     N_("People can register until %(when)s."),
@@ -48,8 +49,8 @@ EXPIRE = (
 )
 OUTSIDER = (
     N_("Check who comes to %(event)s from %(organisations)s"),
-    N_("It is for members, and their membership does not cover it any more. They keep their places"
-       " until you cancel them."),
+    N_("It or their ticket is for members, and their membership does not cover it any more. They"
+       " keep their places until you cancel them."),
 )  # fmt: skip
 
 
@@ -151,7 +152,8 @@ def lines_to_decide(row: Any, *, now: datetime) -> Iterator[DeskItem]:
         yield staff_line(APPROVE, row, number=row.requested, state=DelegateState.REQUESTED)
     by_hand = row.promotion_paused or rules.offers_end(row) <= now
     if row.waiting and by_hand:
-        yield staff_line(BY_HAND, row, number=row.waiting, state=DelegateState.WAITLISTED)
+        line = staff_line(BY_HAND, row, number=row.waiting, state=DelegateState.WAITLISTED)
+        yield line if row.can_offer else replace(line, why=Sentence(NONE_FREE), waits=False)
     if row.outsiders:
         yield DeskItem(
             title=Sentence(OUTSIDER[0], event_values(row, organisations=row.outsiders)),

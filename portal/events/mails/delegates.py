@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from portal.core.wording import N_, Bilingual, InZone, Sentence
+from portal.core.wording import N_, Bilingual, InZone, Money, Sentence
 from portal.events.mails.letters import (
     COORDINATES,
     OPEN_EVENT,
@@ -25,6 +25,7 @@ from portal.platform import mail
 from portal.platform.mail import Letter
 
 ASK = N_("Ask %(contact)s whatever you want to know.")
+WITH_AID = N_("With the place, %(organisation)s is granted %(aid)s of public aid.")
 STAYED_BEHIND = N_(
     "The registration is from before your organisations were merged, and only the event team can"
     " change it. Tell %(contact)s who comes instead, or that nobody does."
@@ -85,7 +86,8 @@ def refusal_letters(
 
 
 def offer_letters(delegate: Delegate) -> list[Letter]:
-    """Tell that it is somebody's turn, and until when."""
+    """Tell that it is somebody's turn, until when, and what aid comes with the place."""
+    aid = [WITH_AID] if delegate.organisation_id and delegate.ticket.aid_ore else []
     own = LetterTemplate(
         N_("It is your turn: a place at “%(event)s”"),
         (
@@ -93,6 +95,7 @@ def offer_letters(delegate: Delegate) -> list[Letter]:
                " then; after that, it goes to the next."),
             N_("If you cannot come, please decline it, so that the next need not wait."),
             WHERE,
+            *aid,
         ),
     )  # fmt: skip
     other = LetterTemplate(
@@ -100,9 +103,10 @@ def offer_letters(delegate: Delegate) -> list[Letter]:
         (
             N_("A place at “%(event)s” is free for %(name)s, until %(until)s. You or %(name)s can"
                " accept or decline it; after that, it goes to the next."),
+            *aid,
         ),
     )  # fmt: skip
-    return to_both(delegate, own, other)
+    return to_both(delegate, own, other, aid=Money(delegate.ticket.aid_ore or 0))
 
 
 def offer_ends(delegate: Delegate) -> list[Letter]:

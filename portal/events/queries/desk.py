@@ -17,8 +17,11 @@ from portal.models import (
     EventState,
     Membership,
     MembershipPeriod,
+    Quota,
     ResultRow,
+    TicketType,
     event_tier,
+    ticket_quota,
 )
 from portal.models.members.membership import counts_now, is_latest
 from portal.platform import cluster
@@ -78,7 +81,7 @@ def events_to_decide(*, now: datetime) -> Sequence[ResultRow]:
             number_in(DelegateState.REQUESTED).label("requested"),
             number_in(DelegateState.WAITLISTED).label("waiting"),
             number_in(DelegateState.OFFERED).label("offered"), next_end.label("next_end"),
-            former_member_names(now=now).label("outsiders"),
+            former_member_names(now=now).label("outsiders"), can_offer().label("can_offer"),
         )
         .where(Event.state == EventState.PUBLISHED, Event.ends_at > now, may_need_staff(now=now))
         .order_by(Event.ends_at, Event.id)
@@ -97,17 +100,35 @@ def may_need_staff(*, now: datetime) -> ColumnElement[bool]:
     )
 
 
+def can_offer() -> ColumnElement[bool]:
+    """Return the condition for an event where somebody waits for a ticket with no full quota."""
+    is_full = exists().where(
+        ticket_quota.c.ticket_id == TicketType.id,
+        ticket_quota.c.quota_id == Quota.id,
+        Quota.held >= Quota.size,
+    )
+    is_awaited = exists().where(
+        Delegate.event_id == TicketType.event_id,
+        Delegate.state == DelegateState.WAITLISTED,
+        Delegate.ticket_id == TicketType.id,
+    )
+    return exists().where(TicketType.event_id == Event.id, ~is_full, is_awaited)
+
+
 def former_member_names(*, now: datetime) -> ScalarSelect[str]:
     """Select the names of registered companies whose membership no longer covers the event.
 
-    Whom staff registered though the company never was such a member is meant to come.
+    Where the event is for all, any kind covers a ticket for members. Whom staff registered though
+    the company never was such a member is meant to come.
     """
     today, grace_since = cluster.counting_days(now=now)
+    tiers = select(event_tier.c.tier_id).where(event_tier.c.event_id == Event.id).correlate(Event)
+    for_members = exists().where(TicketType.id == Delegate.ticket_id, TicketType.members_only)
+    any_kind = and_(~tiers.exists(), for_members.correlate(Delegate))
     covers = (
         select(MembershipPeriod.id)
         .join(Membership, Membership.id == MembershipPeriod.membership_id)
-        .join(event_tier, event_tier.c.tier_id == MembershipPeriod.tier_id)
-        .where(event_tier.c.event_id == Event.id)
+        .where(or_(MembershipPeriod.tier_id.in_(tiers), any_kind))
         .where(Membership.organisation_id == Delegate.organisation_id)
         .correlate(Event, Delegate)
     )

@@ -67,15 +67,20 @@ def notify_some(event_id: UUID, rule: str, *, now: datetime) -> int:
     return notify_coordinators(event, change, rule, now=now)
 
 
+def owners_of_vacancy(delegate: Delegate, *, now: datetime) -> Sequence[Person]:
+    """Return who binds the organisation that has a place, if its holder has left."""
+    if not (is_given_up(delegate) and (company := delegate.organisation)):
+        return []
+    return people_who_bind(company.merged_into_id or company.id, now=now)
+
+
 def people_for_vacancy(delegate: Delegate, *, now: datetime) -> Sequence[Person]:
     """Return who hears in place of a holder who has left: those who were asked who comes instead.
 
     Whoever of them registered the holder is told as a coordinator, while they still are one.
     """
-    if not (is_given_up(delegate) and (company := delegate.organisation)):
-        return []
-    people = people_who_bind(company.merged_into_id or company.id, now=now)
-    if not delegate.registration.coordinates_still:
+    people = owners_of_vacancy(delegate, now=now)
+    if not (people and delegate.registration.coordinates_still):
         return people
     return [each for each in people if each.id != delegate.registration.registered_by_id]
 

@@ -9,6 +9,7 @@ from portal.events.audit_actions import DelegateAction, EventAction
 from portal.events.mails import delegates, events
 from portal.events.queries import due
 from portal.events.service.capacity import lock_event
+from portal.events.service.notifications import owners_of_vacancy
 from portal.extensions import db
 from portal.models import (
     PORTAL,
@@ -48,7 +49,7 @@ def remind_of_offer(delegate: Delegate, *, now: datetime) -> bool:
 
 
 def remind_of_start(delegate: Delegate, *, now: datetime) -> bool:
-    """Tell somebody when and where it is, or why they have no place.
+    """Tell somebody when and where it is, or why they have no place; or whose place is vacant.
 
     Returns whether a letter was written.
     """
@@ -62,6 +63,9 @@ def remind_of_start(delegate: Delegate, *, now: datetime) -> bool:
     db.session.add(Reminder(subject_id=delegate.id, rule=rule, sent_at=now))
     audit.record(DelegateAction.START_REMINDED, delegate, actor=PORTAL, now=now)
     mail.queue(*BEFORE_START[delegate.state](delegate))
+    if delegate.state is DelegateState.CONFIRMED:
+        owners = owners_of_vacancy(delegate, now=now)
+        mail.queue(*(delegates.vacancy_letter(delegate, person) for person in owners))
     return True
 
 

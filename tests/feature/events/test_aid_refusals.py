@@ -1,12 +1,14 @@
 """What is said where a place with aid cannot be given, or should not."""
 
 import re
+from datetime import timedelta
 
 import pytest
 from sqlalchemy import select
 
 from portal.events.mails.letters import offer_token
-from portal.models import Affiliation, AidEntry, ExchangeRate
+from portal.models import Affiliation, AidEntry, ExchangeRate, OutgoingMail
+from portal.platform import jobs
 from tests.factories import days
 
 pytestmark = pytest.mark.both_databases
@@ -107,3 +109,36 @@ def test_aid_is_added_to_an_unused_ticket_whoever_holds_another(browser, make, f
     aid = {"aid_ore": "500", "aid_basis": stand.aid_scheme.key}
     browser.fill("events.edit_ticket", aid, id=dinner.id)
     assert dinner.aid_ore == 500_00
+
+
+def test_an_offer_names_the_aid_that_accepting_it_grants(app, browser, session, make, firm, stand):
+    stand.event.promotion_paused = True
+    place = make.delegate(stand, "waitlisted", organisation=firm)
+    browser.sign_in(make.staff("events"))
+    browser.send("events.offer", id=place.id)
+    said = f"With the place, {firm.display_name} is granted NOK 20,000 of public aid."
+    letters = session.scalars(select(OutgoingMail.text)).all()
+    with app.test_request_context():
+        token = offer_token(place)
+    pages = (
+        browser.get("events.delegate", id=place.id),
+        browser.open("GET", f"/events/offers/{token}"),
+    )
+    assert letters
+    for text in (*letters, *(page.text for page in pages)):
+        assert said in " ".join(text.split())
+
+
+def test_a_company_is_reminded_of_its_vacant_place(app, browser, session, make, at, firm, stand):
+    head, kari = make.colleague(firm), make.colleague(firm, "member")
+    make.delegate(stand, organisation=firm, person=kari, email=kari.email)
+    browser.sign_in(head)
+    role = session.scalar(select(Affiliation).filter_by(person_id=kari.id))
+    browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)
+    at(stand.event.starts_at - timedelta(days=1))
+    session.commit()
+    for _round in range(2):
+        with app.app_context():
+            jobs.REGISTRY["events.remind"]()
+    asked = select(OutgoingMail.recipient).where(OutgoingMail.subject.endswith("instead?"))
+    assert session.scalars(asked).all() == [head.email] * 2, "when she left, and before the event"

@@ -77,6 +77,20 @@ def test_the_team_sees_what_needs_it(browser, make, at, ticket):
     assert lines(browser) == {}
 
 
+@pytest.mark.both_databases
+def test_a_waiting_list_needs_the_team_only_once_a_place_is_free(browser, make, ticket):
+    ticket.event.promotion_paused = True
+    make.ticket(ticket.event, 9)  # nobody waits for this one
+    first, *_others = (make.delegate(ticket) for _ in range(3))
+    make.delegate(ticket, "waitlisted")
+    browser.sign_in(make.staff("events"), now=NOW)
+    assert lines(browser)["Waiting for a place at IBC: 1"][0].startswith("No place is free")
+    assert "Nothing needs you" in browser.get("site.desk").text
+    browser.send("events.withdraw", id=first.id)
+    assert lines(browser)["Waiting for a place at IBC: 1"][0].startswith("A place is free")
+    assert "Nothing needs you" not in browser.get("site.desk").text
+
+
 def test_the_team_sees_what_ends_soon(browser, make, ticket):
     make.delegate(ticket, "offered")
     ticket.event.registration_closes_at = NOW + timedelta(days=14)
@@ -120,6 +134,18 @@ def test_the_team_sees_who_is_no_member_any_more_at_an_event_for_members(browser
     make.delegate(make.ticket(make.Event(title_en="For all")), organisation=gone)
     browser.sign_in(make.staff("events"), now=NOW)
     assert list(lines(browser)) == ["Check who comes to IBC from Lapsed AS, Old AS"]
+
+
+@pytest.mark.both_databases
+def test_the_team_sees_who_is_no_member_any_more_with_a_ticket_for_members(browser, make, ticket):
+    for_members, today = make.ticket(ticket.event, 4, members_only=True), NOW.date()
+    for name, left, held in (("Old", 90, for_members), ("In", -9, for_members), ("A", 90, ticket)):
+        company = make.Organisation(display_name=name)
+        span = {"from_on": today - timedelta(days=400), "to_on": today - timedelta(days=left)}
+        make.MembershipPeriod(membership=make.Membership(organisation=company), **span)
+        make.delegate(held, organisation=company)
+    browser.sign_in(make.staff("events"), now=NOW)
+    assert list(lines(browser)) == ["Check who comes to IBC from Old"]
 
 
 def test_the_next_events_stand_beside_the_desk(browser, make, ticket):
