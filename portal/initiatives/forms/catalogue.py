@@ -79,7 +79,10 @@ class ItemForm(Form):
     worth_ore = KronerField(_("What one is worth"))
     benefit_key = SelectField(
         _("Counts as this benefit"),
-        description=_("If the company’s membership includes this benefit, until it is used up."),
+        description=_(
+            "If the company’s membership includes this benefit, until it is used up. A price is"
+            " paid all the same."
+        ),
     )
     is_open = BooleanField(_("It can be asked for now"), default=True)
 

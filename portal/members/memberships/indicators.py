@@ -297,7 +297,8 @@ CALCULATIONS = (
         key="members_stayed",
         label=N_("Members that stayed through a year"),
         unit=IndicatorUnit.PERCENT,
-        formula=N_("Members a year ago: %(members)s. Still members today: %(stayed)s."),
+        formula=N_("Members a year ago: %(members)s. Of these, members today, also after a break:"
+                   " %(stayed)s."),
         todo=N_("Ask those who left why, and renew in time those who stay."),
         endpoint="members.renewals",
         work_out=members_stayed,

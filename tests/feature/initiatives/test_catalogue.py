@@ -137,6 +137,9 @@ def test_a_benefit_is_not_promised_to_a_member_who_lacks_it(browser, make, item,
     browser.sign_in(make.Affiliation(organisation=member[0]).person)
     page = browser.get("initiatives.item", id=item.id)
     assert "“A room” only if your membership includes that" in page.text
+    assert "paid all the same" not in page.text
+    item.price_ore, item.vat_code = 2_000_00, "standard"
+    assert "The price is paid all the same" in browser.get("initiatives.item", id=item.id).text
     room.withdrawn_on = NOW.date()
     assert "It counts as" not in browser.get("initiatives.item", id=item.id).text
 

@@ -8,7 +8,7 @@ from itertools import groupby
 from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.rules import Tally
 from portal.excellence.indicators.presentation import group_name
-from portal.excellence.indicators.rules import awaits_minimum, misses_minimum
+from portal.excellence.indicators.rules import awaits_minimum, misses_minimum, shows_something
 from portal.models import (
     Assessment,
     AssessmentDocument,
@@ -78,8 +78,13 @@ class Overview:
 
     @property
     def without_evidence(self) -> Sequence[AnsweredQuestion]:
-        """The questions that neither a value nor a document answers."""
-        return [each for each in self.questions if not each.has_evidence]
+        """The questions that have no document, and no value but 0."""
+        return [
+            each
+            for each in self.questions
+            if not each.documents
+            and not shows_something(each.indicator, each.reading.value if each.reading else None)
+        ]
 
     @property
     def without_minimum(self) -> Sequence[Indicator]:

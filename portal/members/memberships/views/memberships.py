@@ -20,9 +20,10 @@ from portal.members.memberships.service import (
     memberships,
     tiers as tiers_service,
 )
+from portal.members.memberships.service.status_changes import status_of
 from portal.members.organisations import policy as organisations_policy
 from portal.members.organisations.queries import organisations
-from portal.models import Membership, MembershipTier, Organisation
+from portal.models import Membership, MembershipStatus, MembershipTier, Organisation
 from portal.web.access import allows, current_actor, request_time, signed_in
 from portal.web.forms.form import Form
 
@@ -98,7 +99,10 @@ def renew(membership: Membership, form: PeriodForm) -> ResponseReturnValue:
     """Add a period to a membership."""
     organisation = membership.organisation
     if not form.accepted:
-        return form.page("members/period.html", organisation=organisation, renewing=True)
+        has_lapsed = status_of(membership, now=request_time()) is MembershipStatus.LAPSED
+        return form.page(
+            "members/period.html", organisation=organisation, renewing=True, has_lapsed=has_lapsed
+        )
     immediate_changes.renew_at_once(
         membership,
         form.chosen_tier(),

@@ -67,6 +67,9 @@ def test_a_value_of_zero_is_shown(browser, session, indicators, begun):
     )
     page = browser.get("assessments.assessment", id=begun.id)
     assert page.select_one('a[href$="/questions/1"].reach + p').text == "0"
+    begun.visit_starts_at, begun.visit_ends_at = days(16), days(18)
+    lacking = browser.get("assessments.freeze", id=begun.id).select_one("[aria-labelledby=lacks]")
+    assert indicators[0].name_en in lacking.text, "it shows nothing to the experts"
 
 
 def test_a_value_that_the_portal_cannot_work_out_yet_leads_to_what_it_needs(

@@ -73,3 +73,13 @@ def test_each_member_is_reminded_when_its_own_time_has_come(make, member, on, le
     for day in ("2026-02-16", "2026-02-20"):
         on(day)
     assert [len(letters(chair.email)) for chair in chairs] == [1, 1]
+
+
+@pytest.mark.parametrize(("last", "has_lapsed"), [("2020-01-01", True), ("2099-01-01", False)])
+def test_who_renews_a_lapsed_member_reads_what_its_first_day_does(
+    browser, make, member, last, has_lapsed
+):
+    row = member(("2019-01-01", last))
+    browser.sign_in(make.staff("membership"))
+    page = browser.get("members.renew", slug=row.organisation.slug)
+    assert ("This membership has lapsed" in page.text) is has_lapsed
