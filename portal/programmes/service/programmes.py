@@ -24,6 +24,7 @@ from portal.models import (
 from portal.platform import audit, mail
 from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
+from portal.platform.locks import lock
 from portal.platform.versions import bump_version, require_version
 from portal.programmes import places
 from portal.programmes.audit_actions import ProgrammeAction
@@ -165,6 +166,14 @@ def edit_cohort(
     audit.record(ProgrammeAction.COHORT_EDITED, cohort, actor=actor, now=now)
     if has_new_manager:
         notify_manager(cohort, actor=actor)
+
+
+def take_over_cohort(cohort: Cohort, *, actor: Actor, now: datetime) -> None:
+    """Run a cohort from now on, also one that is over: its figures are asked for years."""
+    lock(cohort)
+    if cohort.manager_id != actor.id:
+        cohort.manager_id = actor.id
+        audit.record(ProgrammeAction.COHORT_EDITED, cohort, actor=actor, now=now)
 
 
 def notify_manager(cohort: Cohort, *, actor: Actor) -> None:

@@ -158,6 +158,15 @@ def edit_cohort(cohort: Cohort, form: EditCohortForm) -> ResponseReturnValue:
     return redirect(url_for(".manage_cohort", id=cohort.id))
 
 
+@bp.post("/manage/cohorts/<uuid:id>/take-over")
+@allows(policy.manages_programme, on=queries.cohort)
+def take_over_cohort(cohort: Cohort) -> ResponseReturnValue:
+    """Become the one who runs a cohort."""
+    service.take_over_cohort(cohort, actor=current_actor(), now=request_time())
+    flash(_("You run this cohort now. What still comes of it is on your desk."), "good")
+    return redirect(url_for(".manage_cohort", id=cohort.id))
+
+
 @bp.post("/manage/cohorts/<uuid:id>/<any(start, complete, cancel):move>")
 @allows(policy.manages_programme, on=queries.cohort_to_move)
 def move_cohort(moved: queries.CohortMove) -> ResponseReturnValue:

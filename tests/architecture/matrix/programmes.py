@@ -68,6 +68,7 @@ POST programmes.make_cohort           - xx xxx x >xxx> >
 GET  programmes.manage_cohort         - xx xxx x .xxx. .
 GET  programmes.edit_cohort           - xx xxx x .xxx. .
 POST programmes.edit_cohort           - xx xxx x >xxx> >
+POST programmes.take_over_cohort      - xx xxx x >xxx> >
 POST programmes.move_cohort           - xx xxx x >xxx> >
 GET  programmes.end_cohort            - xx xxx x .xxx. .
 POST programmes.end_cohort            - xx xxx x >xxx> >
@@ -262,6 +263,7 @@ WAYS = {
     "programmes.edit_cohort": To(
         values=PLANNED, body=COHORT | {"edited_version": "{planned_version}"}
     ),
+    "programmes.take_over_cohort": To(values={"id": "{completed}"}),
     "programmes.move_cohort": To(values=PLANNED | {"move": "start"}),
     "programmes.end_cohort": To(values={"id": "{ending}", "move": "cancel"}),
     "programmes.reopen_cohort": To(values=PLANNED, body={"reason": "A mistake."}),

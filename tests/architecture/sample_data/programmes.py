@@ -30,6 +30,7 @@ def make(everybody: dict[str, Any], own: dict[str, Any]) -> dict[str, Any]:
     made = {
         "agreement": agreement, "programme": programme, "archived": archived,
         "planned": planned, "running": running,
+        "completed": factories.Cohort(programme=programme, state=CohortState.COMPLETED),
         "ending": factories.Cohort(programme=programme, manager=manager),
     }  # fmt: skip
     return made | calls(planned, manager) | draft(everybody, own, planned, manager)

@@ -54,3 +54,22 @@ def test_a_company_waits_again_without_it(app, browser, make, at, team, cohort, 
     assert place.state is ParticipationState.TERMINATED
     assert first.state is ApplicationState.WAITLISTED
     assert second.state is ApplicationState.PLACED_OTHERWISE
+
+
+def test_its_decision_is_not_said_to_have_had_no_reason(app, browser, make, at, team, cohort):
+    application = make.Application(
+        call=make.Call(cohort=cohort, closed=True), sent=True,
+        state=ApplicationState.UNSUCCESSFUL, ended_at=days(0),
+    )  # fmt: skip
+    published = {"state": "published", "approved_by": team, "published_at": days(0)}
+    make.ApplicationDecision(
+        application=application, feedback="Too early.", approved_at=days(0), **published
+    )
+    browser.sign_in(team)
+    assert "Too early." in browser.get("programmes.assess", id=application.id).text
+    at(days(40))
+    clear_what_is_due(app)
+    browser.sign_in(team)
+    assert (
+        "What the applicant reads" not in browser.get("programmes.assess", id=application.id).text
+    )

@@ -9,6 +9,7 @@ from sqlalchemy import select
 from portal.models import Answer, FormVersion, Question, QuestionKind, StoredFile
 from portal.platform import files, jobs
 from portal.programmes.rules.questions import options_with_codes
+from tests.factories.base import days
 
 SENT = datetime(2026, 3, 14, 12, tzinfo=UTC)
 MARK = "From your application of 14 March 2026"
@@ -239,3 +240,17 @@ def test_options_in_one_language_are_compared_by_their_words(
     question(session, other, "single").options = before
     question(session, call, "single").options = options_with_codes([], options)
     assert ("single" in drafted(session, begin(browser, call, founder))) is filled
+
+
+@pytest.mark.parametrize("was_sent", [True, False])
+def test_only_answers_that_were_sent_are_said_to_come_along(
+    browser, make, company, founder, was_sent
+):
+    old = make.Application(
+        call=make.Call(closed=True), organisation=company, lead_id=founder.id, sent=was_sent,
+        state="unsuccessful" if was_sent else "lapsed", ended_at=days(-1),
+    )  # fmt: skip
+    make.Call(cohort=make.Cohort(programme=old.call.programme))
+    browser.sign_in(founder)
+    page = browser.get("programmes.application", id=old.id).text
+    assert ("Your answers come along" in page, "Copy them" in page) == (was_sent, not was_sent)

@@ -53,3 +53,20 @@ def test_each_silent_company_is_reminded_and_called_for(
 
     assert is_chased(date(2026, 3, 20))
     assert is_chased(date(2026, 4, 5))
+
+
+def test_the_follow_up_of_a_completed_cohort_is_taken_over(
+    browser, session, team, colleague, cohort, place, later, run_jobs
+):
+    later(2026, 9, 2)
+    browser.sign_in(team)
+    answers = {"reason": "Over.", f"company_{place.id.hex}": "graduates"}
+    browser.fill("programmes.end_cohort", answers, id=cohort.id, move="complete")
+    assert "Take over" not in browser.get("programmes.manage_cohort", id=cohort.id).text
+    browser.sign_in(colleague)
+    browser.press("programmes.manage_cohort", "Take over the follow-up", id=cohort.id)
+    for day in ((8, 31), (9, 15), (9, 22), (9, 29)):
+        later(2027, *day)
+        run_jobs()
+    callers = {to for to, subject in mails(session) if subject.startswith("Call")}
+    assert callers == {colleague.email}
