@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from portal.core.wording import N_, Bilingual, InZone, Money, Sentence
+from portal.core.wording import N_, Bilingual, InZone, Sentence
 from portal.events.mails.letters import (
     COORDINATES,
     OPEN_EVENT,
@@ -85,9 +85,14 @@ def refusal_letters(
     ]
 
 
+def aid_paragraphs(delegate: Delegate) -> tuple[str, ...]:
+    """Say what aid a company is granted with a place, if any."""
+    return (WITH_AID,) if delegate.organisation_id and delegate.ticket.aid_ore else ()
+
+
 def offer_letters(delegate: Delegate) -> list[Letter]:
     """Tell that it is somebody's turn, until when, and what aid comes with the place."""
-    aid = [WITH_AID] if delegate.organisation_id and delegate.ticket.aid_ore else []
+    aid = aid_paragraphs(delegate)
     own = LetterTemplate(
         N_("It is your turn: a place at “%(event)s”"),
         (
@@ -106,7 +111,7 @@ def offer_letters(delegate: Delegate) -> list[Letter]:
             *aid,
         ),
     )  # fmt: skip
-    return to_both(delegate, own, other, aid=Money(delegate.ticket.aid_ore or 0))
+    return to_both(delegate, own, other)
 
 
 def offer_ends(delegate: Delegate) -> list[Letter]:
@@ -263,7 +268,8 @@ def vacant_place_offered(delegate: Delegate, person: Person) -> Letter:
     words = LetterTemplate(
         N_("It is your turn: a place at “%(event)s”"),
         (N_("A place at “%(event)s” is free until %(until)s for somebody who has left"
-            " %(organisation)s. Accept it and give it to a colleague, or decline it."),),
+            " %(organisation)s. Accept it and give it to a colleague, or decline it."),
+         *aid_paragraphs(delegate)),
     )  # fmt: skip
     return ask_representative(delegate, person, words)
 

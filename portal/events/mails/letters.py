@@ -84,6 +84,8 @@ def placeholders(delegate: Delegate, **more: object) -> dict[str, object]:
     }
     if delegate.price_ore:
         values["price"] = Money(delegate.price_ore, delegate.currency)
+    if delegate.ticket.aid_ore:
+        values["aid"] = Money(delegate.ticket.aid_ore)
     if delegate.offer_expires_at:
         values["until"] = InZone(delegate.offer_expires_at, delegate.event.zone)
     return values | more

@@ -142,3 +142,17 @@ def test_a_company_is_reminded_of_its_vacant_place(app, browser, session, make, 
             jobs.REGISTRY["events.remind"]()
     asked = select(OutgoingMail.recipient).where(OutgoingMail.subject.endswith("instead?"))
     assert session.scalars(asked).all() == [head.email] * 2, "when she left, and before the event"
+
+
+def test_the_offer_of_a_vacant_place_names_its_aid(browser, session, make, firm, stand):
+    stand.event.promotion_paused = True
+    head, kari = make.colleague(firm), make.colleague(firm, "member")
+    place = make.delegate(stand, "waitlisted", organisation=firm, person=kari, email=kari.email)
+    browser.sign_in(head)
+    role = session.scalar(select(Affiliation).filter_by(person_id=kari.id))
+    browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)
+    browser.sign_in(make.staff("events"))
+    browser.send("events.offer", id=place.id)
+    offers = select(OutgoingMail.text).where(OutgoingMail.subject.startswith("It is your turn"))
+    [letter] = session.scalars(offers.filter_by(recipient=head.email))
+    assert "NOK 20,000 of public aid" in " ".join(letter.split())
