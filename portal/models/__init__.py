@@ -247,6 +247,7 @@ from portal.models.members.membership import (
     MembershipTier as MembershipTier,
 )
 from portal.models.members.merges import (
+    FormerHolder as FormerHolder,
     MergeRecord as MergeRecord,
     MergeState as MergeState,
 )

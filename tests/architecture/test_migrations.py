@@ -21,8 +21,10 @@ from portal.models import (
     Application,
     AuditEvent,
     Base,
+    FormerHolder,
     HelpRequest,
     Indicator,
+    MergeRecord,
     Milestone,
     OrganisationDomain,
     VatCode,
@@ -359,6 +361,42 @@ def test_addresses_that_chrome_sent_get_their_own_letters(migrated):
     assert values(migrated, "SELECT address FROM removed_address") == {f"kari@{sent}"}
     assert values(migrated, "SELECT email FROM invitation") == {f"kari@{typed}"}
     assert values(migrated, "SELECT domain FROM organisation_domain") == {typed}
+
+
+def test_earlier_merges_get_their_former_holders_from_the_audit(migrated):
+    with migrated.app_context():
+        with sa.orm.Session(db.engine) as session, factories.filling(session):
+            factories.set_up()
+            expected = take_over(session, clock.now())
+            session.commit()
+        db.engine.dispose()
+    downgrade(migrated, "0127")
+    upgrade(migrated)
+    with migrated.app_context():
+        with db.engine.connect() as connection:
+            found = sa.select(
+                FormerHolder.held_id, FormerHolder.organisation_id, FormerHolder.to_on
+            )
+            assert set(connection.execute(found)) == expected
+        db.engine.dispose()
+
+
+def take_over(session, now):
+    """Store what a merge left behind, and return whose the rows were, and until when."""
+    kept, lost = factories.Organisation(), factories.Organisation()
+    both = {"kept_organisation": kept, "lost_organisation": lost, "counted": {}, "moved": {}}
+    two = {"proposed_by": factories.Person(), "answered_by": factories.Person()}
+    session.add(MergeRecord(state="done", answered_at=now, **both, **two))
+    membership = factories.Membership(organisation=kept)
+    earlier, last, _own = (
+        factories.Affiliation(organisation=kept, starts_at=now, ends_at=now, reason=reason)
+        for reason in ("", "merged", "")
+    )
+    for row in (membership, membership, earlier):
+        subject = {"subject_type": row.__tablename__, "subject_id": row.id}
+        named = {"action": "any", "actor_name": "", "details": {}, "organisation_id": lost.id}
+        session.add(AuditEvent(at=now, **subject, **named))
+    return {(row.id, lost.id, now.date()) for row in (membership, earlier, last)}
 
 
 def values(app: Flask, query: str) -> set[str]:

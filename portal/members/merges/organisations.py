@@ -14,7 +14,12 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.merges import cohorts, consultations, reference_rules, roles, votes
 from portal.members.merges.mails import organisations_merged
-from portal.members.merges.memberships import lasts_until, latest_memberships, unite_memberships
+from portal.members.merges.memberships import (
+    lasts_until,
+    latest_memberships,
+    record_former_holder,
+    unite_memberships,
+)
 from portal.members.organisations.service import identity_proposals, successions
 from portal.members.organisations.workflow import INVITATION
 from portal.models import (
@@ -150,6 +155,7 @@ def absorb_duplicate(
     consultations.drop_unsent(survivor, duplicate, now=now)
     votes.lapse_second_votes(survivor, duplicate, now=now)
     drop_shorter_extensions(survivor, duplicate)
+    record_former_holder(duplicate, now=now)
     move_rows(survivor, duplicate)
     unite_links(survivor)
     cohorts.carry_agreements(survivor, duplicate)

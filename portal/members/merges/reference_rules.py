@@ -131,6 +131,7 @@ RULES: Mapping[str, ReferenceRule] = {
     "deadline_extension.organisation_id": MOVES,
     "delegate.organisation_id": MOVES,
     "figure_request.organisation_id": MOVES,
+    "former_holder.organisation_id": STAYS,
     "help_request.organisation_id": MOVES,
     "initiative_partner.organisation_id": MOVES,
     "initiative_person.organisation_id": MOVES,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any
 from uuid import UUID
 
@@ -117,6 +117,20 @@ class MergeRecord(Row):
         """Select what this person may see: staff who look after membership, everything."""
         everything = select(cls)
         return everything if actor.works_on(StaffRole.MEMBERSHIP) else everything.where(false())
+
+
+class FormerHolder(Row):
+    """The organisation that had a membership or a role before a merge moved it to another.
+
+    `to_on` is the day of the merge: the first on which it was the other's.
+    """
+
+    __tablename__ = "former_holder"
+    __table_args__ = (Index("ix_former_holder_held", "held_id", "created_at", "id"),)
+
+    held_id: Mapped[UUID]
+    organisation_id: Mapped[UUID] = mapped_column(ForeignKey("organisation.id"))
+    to_on: Mapped[date]
 
 
 def have_own_numbers(survivor: Organisation, duplicate: Organisation) -> bool:

@@ -23,11 +23,12 @@ from sqlalchemy import (
 from sqlalchemy.orm import aliased
 
 from portal.extensions import db
-from portal.members.memberships.queries.role_register import end_of_day
+from portal.members.memberships.queries.role_register import end_of_day, holder_name
 from portal.members.organisations.rules import memberships
 from portal.models import (
     AnySelect,
     EndReason,
+    FormerHolder,
     FormerSuspension,
     Membership,
     MembershipPeriod,
@@ -89,10 +90,12 @@ def select_members(day: date, status_values: tuple[str, ...], code: str) -> AnyS
     is_cut_short = (Membership.ends_on > ShownPeriod.from_on) & (
         Membership.ends_on < ShownPeriod.to_on
     )
+    was_theirs = (FormerHolder.to_on > today) | (FormerHolder.to_on >= Membership.ends_on)
     rows = (
         select(
             Membership.id,
             Membership.number,
+            holder_name(Membership.id, was_theirs),
             Organisation.display_name,
             Organisation.slug,
             MembershipTier.name_en,

@@ -5,12 +5,14 @@ from datetime import date, datetime, time, timedelta
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import Row, Select, or_, select
+from sqlalchemy import ColumnElement, Label, Row, Select, SQLColumnExpression, func, or_, select
+from sqlalchemy.orm import aliased
 
 from portal.models import (
     Affiliation,
     AffiliationRole,
     AnySelect,
+    FormerHolder,
     Organisation,
     Person,
     ResultRow,
@@ -29,6 +31,19 @@ def end_of_day(day: date) -> datetime:
     return datetime.combine(day + timedelta(days=1), time(), ZoneInfo(language.zone()))
 
 
+def holder_name(held_id: SQLColumnExpression[UUID], was_theirs: ColumnElement[bool]) -> Label[str]:
+    """Name who had a membership or role: the first former holder that fits, else today's."""
+    former = aliased(Organisation)
+    before_merge = (
+        select(former.display_name)
+        .join(FormerHolder, FormerHolder.organisation_id == former.id)
+        .where(FormerHolder.held_id == held_id, was_theirs)
+        .order_by(FormerHolder.created_at, FormerHolder.id)
+        .limit(1)
+    )
+    return func.coalesce(before_merge.scalar_subquery(), Organisation.display_name).label("holder")
+
+
 def select_roles(day: date, role: AffiliationRole | None) -> AnySelect:
     """Select who had a role in an organisation when a day was over."""
     over_at = end_of_day(day)
@@ -37,6 +52,7 @@ def select_roles(day: date, role: AffiliationRole | None) -> AnySelect:
             Affiliation.id,
             Affiliation.starts_at,
             Person.name,
+            holder_name(Affiliation.id, FormerHolder.to_on > day),
             Organisation.display_name,
             Organisation.slug,
             Affiliation.role,
@@ -59,7 +75,7 @@ def roles(day: date, role: AffiliationRole | None, mark: str | None) -> PageOfRo
 
 def roles_for_export(day: date, role: AffiliationRole | None) -> Sequence[ResultRow]:
     """Return who had a role on a day for a spreadsheet."""
-    rows = select_roles(day, role).order_by(Organisation.name_key, Person.name_key)
+    rows = select_roles(day, role).order_by(Organisation.name_key, "holder", Person.name_key)
     return fetch_for_file(rows)
 
 

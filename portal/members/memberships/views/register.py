@@ -76,7 +76,7 @@ def member_rows(rows: Sequence[ResultRow]) -> Iterator[list[object]]:
     ]
     for row in rows:
         status, last = MembershipStatus.of(row.status), display.day_before(row.to_on)
-        first_cells = (row.number, row.display_name, localized_text(row, "name"))
+        first_cells = (row.number, row.holder, localized_text(row, "name"))
         yield [*first_cells, _(status.label), row.from_on, last]
 
 
@@ -116,7 +116,7 @@ def export_register_roles() -> ResponseReturnValue:
     day = requested_day()
     headings = [_("Name"), _("Organisation"), _("Role"), _("Job title"), _("Since")]
     rows = (
-        [row.name, row.display_name, _(row.role.label), row.title, row.starts_at]
+        [row.name, row.holder, _(row.role.label), row.title, row.starts_at]
         for row in role_register.roles_for_export(day, requested_role())
     )
     kind = request.args.get("kind", "csv")

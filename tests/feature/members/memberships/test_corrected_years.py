@@ -32,7 +32,8 @@ def merge(browser, session, make):
         answers = {"called": kept.slug, "reason": "The same company.", "took_over": "y"}
         browser.fill("members.merge_organisation", answers, slug=lost.slug)
         browser.sign_in(make.staff("membership"))
-        browser.send("members.approve_merge", id=session.scalar(select(MergeRecord.id)))
+        proposed = select(MergeRecord.id).filter_by(answered_at=None)
+        browser.send("members.approve_merge", id=session.scalar(proposed))
 
     return both_agree
 
