@@ -1,6 +1,7 @@
-"""Whose a membership or a role was before a merge, read from the audit for earlier merges."""
+"""Whose a row was before a merge moved it, read from the audit for earlier merges."""
 
 from collections.abc import Iterator
+from uuid import UUID
 
 import sqlalchemy as sa
 from alembic import op
@@ -11,6 +12,7 @@ down_revision = "0127"
 branch_labels = None
 depends_on = None
 
+TABLES = ("membership", "affiliation", "application", "participation")
 MOMENT = sa.DateTime(timezone=True)
 merge = sa.table(
     "merge_record",
@@ -24,6 +26,7 @@ audit = sa.table(
     sa.column("subject_id", sa.Uuid()),
     sa.column("organisation_id", sa.Uuid()),
 )
+organisation = sa.table("organisation", sa.column("id", sa.Uuid()), sa.column("number"))
 role = sa.table(
     "affiliation", sa.column("id", sa.Uuid()), sa.column("reason"), sa.column("ends_at", MOMENT)
 )
@@ -38,6 +41,7 @@ def upgrade() -> None:
         sa.Column("held_id", sa.Uuid(), nullable=False),
         sa.Column("organisation_id", sa.Uuid(), nullable=False),
         sa.Column("to_on", sa.Date(), nullable=False),
+        sa.Column("is_takeover", sa.Boolean(), nullable=False),
         sa.ForeignKeyConstraint(
             ["organisation_id"],
             ["organisation.id"],
@@ -50,18 +54,24 @@ def upgrade() -> None:
 
 
 def earlier_holders(connection: sa.Connection) -> Iterator[dict[str, object]]:
-    done = sa.select(merge.c.lost_organisation_id, merge.c.answered_at).where(
-        merge.c.state == "done", merge.c.lost_organisation_id.is_not(None)
+    done = sa.select(organisation, merge.c.answered_at).where(
+        merge.c.state == "done", merge.c.lost_organisation_id == organisation.c.id
     )
-    for lost_id, at in connection.execute(done).all():
-        audited = sa.select(audit.c.subject_id).where(
-            audit.c.subject_type.in_(("membership", "affiliation")),
-            audit.c.organisation_id == lost_id,
-        )
+    for lost_id, number, at in connection.execute(done).all():
         ended_by_it = sa.select(role.c.id).where(role.c.reason == "merged", role.c.ends_at == at)
+        moved = sa.union(ended_by_it, *(select_moved(name, lost_id) for name in TABLES))
         row = {"created_at": at, "version": 1, "organisation_id": lost_id, "to_on": at.date()}
-        for held_id in connection.scalars(audited.union(ended_by_it)).all():
-            yield {**row, "id": uuid7(), "held_id": held_id}
+        for held_id in connection.scalars(moved).all():
+            # Only a company that was taken over has kept its number.
+            yield {**row, "id": uuid7(), "held_id": held_id, "is_takeover": number is not None}
+
+
+def select_moved(name: str, lost_id: UUID) -> sa.Select[UUID]:
+    table = sa.table(name, sa.column("id", sa.Uuid()), sa.column("organisation_id", sa.Uuid()))
+    audited = sa.select(audit.c.subject_id).where(
+        audit.c.subject_type == name, audit.c.organisation_id == lost_id
+    )
+    return sa.select(table.c.id).where(table.c.id.in_(audited), table.c.organisation_id != lost_id)
 
 
 def downgrade() -> None:

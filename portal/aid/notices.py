@@ -8,7 +8,7 @@ from typing import Any
 
 from portal.aid.mails import NOTHING_LEFT
 from portal.aid.queries.granted_terms import quoted_terms
-from portal.aid.queries.ledger import organisation_of, reversals
+from portal.aid.queries.ledger import recipient_of, reversals
 from portal.aid.rules import DE_MINIMIS
 from portal.aid.service.valuation import AS_ENTERED
 from portal.aid.wording import translated_text
@@ -43,7 +43,7 @@ def write_notice(entry: AidEntry, *, now: datetime) -> bytes:
 
 def contents(entry: AidEntry) -> Mapping[str, object]:
     """Return what the notice says."""
-    profile, organisation = cluster.profile(), organisation_of(entry)
+    profile, organisation = cluster.profile(), recipient_of(entry)
     return {
         "sender": profile.name if profile else "",
         "recipient": [organisation.legal_name, organisation.number or "", address(organisation)],

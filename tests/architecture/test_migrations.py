@@ -377,13 +377,14 @@ def test_earlier_merges_get_their_former_holders_from_the_audit(migrated):
             found = sa.select(
                 FormerHolder.held_id, FormerHolder.organisation_id, FormerHolder.to_on
             )
-            assert set(connection.execute(found)) == expected
+            assert set(connection.execute(found.where(FormerHolder.is_takeover))) == expected
         db.engine.dispose()
 
 
 def take_over(session, now):
     """Store what a merge left behind, and return whose the rows were, and until when."""
-    kept, lost = factories.Organisation(), factories.Organisation()
+    kept = factories.Organisation()
+    lost = factories.Organisation(number_kind="norwegian", number="310000022")
     both = {"kept_organisation": kept, "lost_organisation": lost, "counted": {}, "moved": {}}
     two = {"proposed_by": factories.Person(), "answered_by": factories.Person()}
     session.add(MergeRecord(state="done", answered_at=now, **both, **two))
@@ -392,11 +393,12 @@ def take_over(session, now):
         factories.Affiliation(organisation=kept, starts_at=now, ends_at=now, reason=reason)
         for reason in ("", "merged", "")
     )
-    for row in (membership, membership, earlier):
+    moved, stayed = (factories.Participation(organisation=each) for each in (kept, lost))
+    for row in (membership, membership, earlier, moved, stayed):
         subject = {"subject_type": row.__tablename__, "subject_id": row.id}
         named = {"action": "any", "actor_name": "", "details": {}, "organisation_id": lost.id}
         session.add(AuditEvent(at=now, **subject, **named))
-    return {(row.id, lost.id, now.date()) for row in (membership, earlier, last)}
+    return {(row.id, lost.id, now.date()) for row in (membership, earlier, last, moved)}
 
 
 def values(app: Flask, query: str) -> set[str]:

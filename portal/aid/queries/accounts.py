@@ -413,8 +413,8 @@ def to_register(mark: str | None = None, *, size: int = LINES) -> PageOfRows:
             AidEntry.currency, AidNotice.registered_cents,
             AidEntry.purpose, AidEntry.purpose_nb, AidNotice.register_due_on,
             Organisation.id.label("organisation_id"), Organisation.display_name,
-            Organisation.legal_name, Organisation.number, Organisation.slug,
-            Organisation.industry_code, AidScheme.name_en, AidScheme.name_nb,
+            ledger.of_recipient("legal_name"), ledger.of_recipient("number"), Organisation.slug,
+            ledger.of_recipient("industry_code"), AidScheme.name_en, AidScheme.name_nb,
             as_granted(AidScheme.basis_en), as_granted(AidScheme.basis_nb),
         )
         .join(AidNotice, AidNotice.entry_id == AidEntry.id)

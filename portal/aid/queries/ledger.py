@@ -8,6 +8,7 @@ from sqlalchemy import (
     CTE,
     BigInteger,
     ColumnElement,
+    Label,
     Select,
     and_,
     case,
@@ -227,6 +228,17 @@ def join_organisation(lines: AnySelect) -> AnySelect:
 def organisation_of(entry: AidEntry) -> Organisation:
     """Return whose a line of the ledger is now."""
     return survivor_of(entry.organisation)
+
+
+def recipient_of(entry: AidEntry) -> Organisation:
+    """Return the company that got a grant. One that was taken over has kept its number."""
+    return entry.organisation if entry.organisation.number else organisation_of(entry)
+
+
+def of_recipient(column: str) -> Label[str]:
+    """Return a column of that company, in a statement of `join_organisation`."""
+    own, kept = getattr(Recipient, column), getattr(Organisation, column)
+    return case((Recipient.number.is_not(None) & (own != ""), own), else_=kept).label(column)
 
 
 def survivor_of(organisation: Organisation) -> Organisation:

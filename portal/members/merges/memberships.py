@@ -18,9 +18,7 @@ from portal.members.memberships.service.memberships import (
 from portal.members.organisations.rules.memberships import status
 from portal.models import (
     Actor,
-    Affiliation,
     EndReason,
-    FormerHolder,
     Membership,
     MembershipPeriod,
     MembershipStatus,
@@ -46,17 +44,6 @@ def unite_memberships(
             MemberAction.MEMBERSHIP_RENEWED, going_on, tier=period.tier, actor=actor, now=now
         )
     end_membership(ending, day, reason=EndReason.MERGED, actor=actor, now=now)
-
-
-def record_former_holder(duplicate: Organisation, *, now: datetime) -> None:
-    """Keep whose the memberships and roles were that move, for the register of earlier days."""
-    day = today(now=now)
-    for model in (Membership, Affiliation):
-        held = db.session.scalars(select(model.id).filter_by(organisation_id=duplicate.id)).all()
-        db.session.add_all(
-            FormerHolder(held_id=held_id, organisation_id=duplicate.id, to_on=day, created_at=now)
-            for held_id in held
-        )
 
 
 def latest_memberships(*both: Organisation, day: date) -> list[Membership]:

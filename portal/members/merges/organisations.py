@@ -5,7 +5,7 @@ from datetime import datetime
 from enum import StrEnum
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, and_, delete, exists, or_, select, true, update
+from sqlalchemy import ColumnElement, Select, and_, delete, exists, false, or_, select, true, update
 from sqlalchemy.orm import aliased
 
 from portal.core import clock
@@ -14,18 +14,14 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.merges import cohorts, consultations, reference_rules, roles, votes
 from portal.members.merges.mails import organisations_merged
-from portal.members.merges.memberships import (
-    lasts_until,
-    latest_memberships,
-    record_former_holder,
-    unite_memberships,
-)
+from portal.members.merges.memberships import lasts_until, latest_memberships, unite_memberships
 from portal.members.organisations.service import identity_proposals, successions
 from portal.members.organisations.workflow import INVITATION
 from portal.models import (
     ACTIVE_STATES,
     LIVE_STATES,
     Actor,
+    Affiliation,
     AidHistory,
     Application,
     ApplicationState,
@@ -35,11 +31,13 @@ from portal.models import (
     Delegate,
     Event,
     FigureRequest,
+    FormerHolder,
     InitiativeContract,
     InitiativePartner,
     Invitation,
     InvitationState,
     LinkState,
+    Membership,
     MembershipApplication,
     NumberKind,
     Organisation,
@@ -72,12 +70,13 @@ FURTHER = Sentence(
 class Outcome(StrEnum):
     """What becomes of two registrations for one event: nobody loses or gains a place by a merge.
 
-    They stay two where invoices need two references or one is somebody's own, and stay with their
-    organisations where the two together have more people than one may have.
+    They stay two where the event is over, invoices need two references or one is somebody's own,
+    and stay with their organisations where the two together have more people than one may have.
     """
 
     ONE = "registrations_join"
     BESIDE = "registrations_beside"
+    OVER = "registrations_over"
     PERSONAL = "registrations_personal"
     APART = "registrations_stay"
 
@@ -155,7 +154,7 @@ def absorb_duplicate(
     consultations.drop_unsent(survivor, duplicate, now=now)
     votes.lapse_second_votes(survivor, duplicate, now=now)
     drop_shorter_extensions(survivor, duplicate)
-    record_former_holder(duplicate, now=now)
+    record_former_holder(survivor, duplicate, now=now)
     move_rows(survivor, duplicate)
     unite_links(survivor)
     cohorts.carry_agreements(survivor, duplicate)
@@ -223,6 +222,20 @@ def unite_links(survivor: Organisation) -> None:
             link.valid_to = first.valid_from
         elif link is not first:
             db.session.delete(link)
+
+
+def record_former_holder(survivor: Organisation, duplicate: Organisation, *, now: datetime) -> None:
+    """Keep whose the rows were that move, where the past is read from them."""
+    stay, is_takeover = rows_that_stay(survivor), have_own_numbers(survivor, duplicate)
+    holder = {"organisation_id": duplicate.id, "to_on": today(now=now), "created_at": now}
+    for model in (Membership, Affiliation, Application, Participation):
+        moving = select(model.id).where(
+            model.organisation_id == duplicate.id, ~stay.get(model.__tablename__, false())
+        )
+        db.session.add_all(
+            FormerHolder(held_id=id, is_takeover=is_takeover, **holder)
+            for id in db.session.scalars(moving).all()
+        )
 
 
 def move_rows(survivor: Organisation, duplicate: Organisation) -> None:
@@ -323,6 +336,8 @@ def find_outcome(event: Event, survivor: Organisation, duplicate: Organisation) 
     """Say what becomes of what both have at an event."""
     if not fits_maximum(event, survivor, duplicate):
         return Outcome.APART
+    if event.ends_at <= clock.now():
+        return Outcome.OVER
     of_both = Registration.organisation_id.in_((survivor.id, duplicate.id))
     at_event = select(Registration).where(Registration.event_id == event.id, of_both)
     rows = db.session.scalars(at_event).all()

@@ -220,6 +220,8 @@ CLASH_TEXTS: Mapping[str, str] = {
                              " all of their people."),
     "registrations_beside": N_("“%(event)s”: both are registered. The one that is kept has two"
                                " registrations then, since invoices carry different references."),
+    "registrations_over": N_("“%(event)s” is over. The one that is kept has the registrations of"
+                             " both, as they were."),
     "registrations_personal": N_("“%(event)s”: both are registered. The one that is kept has all"
                                  " their registrations then, each with its own note."),
     "registrations_stay": N_("“%(event)s”: together the two have more people than one organisation"

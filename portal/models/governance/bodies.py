@@ -14,6 +14,7 @@ from sqlalchemy import (
     Index,
     Select,
     exists,
+    func,
     or_,
     select,
     text,
@@ -31,6 +32,8 @@ from portal.models.platform import PageRevision
 NOT_ENDED = text("ends_at IS NULL")
 WAITS = text("awaits_successor")
 UNANSWERED = text("state = 'open'")
+
+HOLDER = Person.__table__.alias("holder").c
 
 
 class Body(Row):
@@ -152,7 +155,8 @@ def belongs_there(
     With `joined_by` they may have been added to it later than `now`, up to that moment.
     """
     return exists().where(
-        Affiliation.person_id == BodySeat.person_id,
+        HOLDER.id == BodySeat.person_id,  # a merge of accounts moves the role, and not the seat
+        Affiliation.person_id == func.coalesce(HOLDER.merged_into_id, HOLDER.id),
         Affiliation.organisation_id == BodySeat.organisation_id,
         Affiliation.starts_at <= (joined_by or now),
         or_(Affiliation.ends_at.is_(None), Affiliation.ends_at > now),

@@ -6,7 +6,17 @@ from datetime import date, datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import CheckConstraint, ForeignKey, Index, Select, false, select, text
+from sqlalchemy import (
+    CheckConstraint,
+    ForeignKey,
+    Index,
+    ScalarSelect,
+    Select,
+    SQLColumnExpression,
+    false,
+    select,
+    text,
+)
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from portal.core.numbers import number_key
@@ -120,9 +130,10 @@ class MergeRecord(Row):
 
 
 class FormerHolder(Row):
-    """The organisation that had a membership or a role before a merge moved it to another.
+    """The organisation that had a membership, role, application or place before a merge moved it.
 
-    `to_on` is the day of the merge: the first on which it was the other's.
+    `to_on` is the day of the merge: the first on which it was the other's. `is_takeover` says that
+    the two were different companies, and not one that was entered twice.
     """
 
     __tablename__ = "former_holder"
@@ -131,6 +142,21 @@ class FormerHolder(Row):
     held_id: Mapped[UUID]
     organisation_id: Mapped[UUID] = mapped_column(ForeignKey("organisation.id"))
     to_on: Mapped[date]
+    is_takeover: Mapped[bool]
+
+
+def former_holder(
+    held_id: SQLColumnExpression[UUID | None], condition: SQLColumnExpression[bool]
+) -> ScalarSelect[UUID]:
+    """Select the first former holder of a row of the enclosing statement that fits."""
+    holders = select(FormerHolder.organisation_id).where(FormerHolder.held_id == held_id, condition)
+    first = holders.order_by(FormerHolder.created_at, FormerHolder.id).limit(1)
+    return first.correlate_except(FormerHolder).scalar_subquery()
+
+
+def company_taken_over(held_id: SQLColumnExpression[UUID | None]) -> ScalarSelect[UUID]:
+    """Select the company from which a row came by a takeover; NULL where it is its holder's own."""
+    return former_holder(held_id, FormerHolder.is_takeover)
 
 
 def have_own_numbers(survivor: Organisation, duplicate: Organisation) -> bool:

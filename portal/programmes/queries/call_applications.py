@@ -29,6 +29,7 @@ from portal.models import (
     ResultRow,
     Section,
 )
+from portal.models.members.merges import company_taken_over
 from portal.platform.names import are_called
 from portal.platform.paging import Order, PageOfRows, make_mark, page, select_count
 
@@ -189,11 +190,12 @@ def applications_for_file(
     sent = and_(
         ApplicationRevision.application_id == Application.id, ApplicationRevision.number == newest
     )
+    applicant_id = func.coalesce(company_taken_over(Application.id), Application.organisation_id)
     order = filters.order
     columns = (order.column, order.key)
     rows = (
         select_applications(call, filters, actor=actor)
-        .join(Application.organisation)
+        .join(Organisation, Organisation.id == applicant_id)
         .outerjoin(ApplicationRevision, sent)
         .outerjoin(ApplicationDecision, is_pending_decision(actor))
         .with_only_columns(

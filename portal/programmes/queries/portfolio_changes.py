@@ -49,17 +49,20 @@ from portal.models import (
     Participation,
     requested_figure,
 )
+from portal.models.members.merges import company_taken_over
 from portal.models.programmes.cohorts import first_day_in_cohort
 from portal.programmes.queries.figure_requests import UNANSWERED
 from portal.programmes.queries.portfolio_scope import (
     Scope,
     current_value,
+    is_from,
     is_of_applicant,
     is_of_participant,
     is_participation_in,
     is_withdrawn,
     select_applications,
     select_participations,
+    tells_of_buyer,
     valid_hundredths,
 )
 from portal.programmes.rules.portfolio import FigureAnswer, StartAndNow
@@ -72,22 +75,28 @@ ANSWERED_FIRST = FigureRequest.answered_at.is_(None)
 
 
 def select_companies(scope: Scope, *, actor: Actor) -> Subquery:
-    """Select each company once with its number of `cohorts`, and those `turned_down`."""
+    """Select each company once with its number of `cohorts`, and those `turned_down`.
+
+    One that was taken over stays a company of its own here: its buyer's id, with its `former_id`.
+    """
+    former_id = company_taken_over(Participation.id).label("former_id")
     participants = (
         Participation.visible_to(actor)
         .where(is_participation_in(scope))
         .with_only_columns(
-            Participation.organisation_id, false().label("turned_down"),
+            Participation.organisation_id, former_id, false().label("turned_down"),
             func.count().label("cohorts"),
         )
-        .group_by(Participation.organisation_id)
+        .group_by(Participation.organisation_id, former_id)
     )  # fmt: skip
     requests = FigureRequest.visible_to(actor).where(FigureRequest.application_id == Application.id)
     took_part = select_participations(scope).with_only_columns(Participation.organisation_id)
     applicants = (
         select_applications(scope)
         .where(requests.exists(), Application.organisation_id.not_in(took_part))
-        .with_only_columns(Application.organisation_id, true(), literal(0))
+        .with_only_columns(
+            Application.organisation_id, company_taken_over(Application.id), true(), literal(0)
+        )
         .distinct()
     )
     return union_all(participants, applicants).subquery("company")
@@ -97,7 +106,9 @@ def select_requests(scope: Scope, company: FromClause) -> Select[UUID]:
     """Select the requests to the company of the enclosing statement."""
     in_scope = case((company.c.turned_down, is_of_applicant(scope)), else_=is_of_participant(scope))
     own = FigureRequest.organisation_id == company.c.organisation_id
-    requests = select(FigureRequest.id).where(own, in_scope, ~is_withdrawn())
+    requests = select(FigureRequest.id).where(
+        own, in_scope, is_from(company.c.former_id), ~is_withdrawn()
+    )
     return requests.correlate_except(FigureRequest)
 
 
@@ -159,7 +170,9 @@ def select_comparable_requests(scope: Scope, company: FromClause, *, until: date
     company has started in another cohort, only the requests of that one after its start count. One
     that it left by its first day asks nothing more, and takes nothing over.
     """
-    requests = select_requests(scope, company).where(FigureRequest.as_of <= until)
+    requests = select_requests(scope, company).where(
+        FigureRequest.as_of <= until, ~tells_of_buyer()
+    )
     if isinstance(scope, Cohort):
         return requests
     places = select_participations(scope).where(~came_to_nothing(scope, until=until))
@@ -169,6 +182,7 @@ def select_comparable_requests(scope: Scope, company: FromClause, *, until: date
         .join(Participation.cohort)
         .where(
             Participation.organisation_id == FigureRequest.organisation_id,
+            is_from(company_taken_over(Participation.id)),
             Participation.id.in_(places.correlate_except(Participation)),
             or_(Participation.left_on.is_(None), Participation.left_on > began),
             tuple_(began, Participation.id) < tuple_(FigureRequest.as_of, own),

@@ -10,6 +10,7 @@ from sqlalchemy import (
     SQLColumnExpression,
     and_,
     case,
+    func,
     or_,
     select,
 )
@@ -25,11 +26,14 @@ from portal.models import (
     FigureRequestState,
     FigureSource,
     FigureValue,
+    FormerHolder,
     Organisation,
     Participation,
     Programme,
 )
+from portal.models.members.merges import company_taken_over, former_holder
 from portal.models.programmes.cohorts import never_began
+from portal.programmes.rules.figure_times import OVER
 
 Scope = Cohort | Programme
 Merged, Kept, KeptRequest = aliased(Organisation), aliased(Participation), aliased(FigureRequest)
@@ -48,6 +52,27 @@ def is_second_place() -> ColumnElement[bool]:
         .where(Kept.cohort_id == Participation.cohort_id, KeptRequest.answered_at.is_not(None))
     )
     return kept_answers.correlate(Participation).exists()
+
+
+def place_of_request() -> ColumnElement[UUID | None]:
+    """Return the participation or the application that a request belongs to."""
+    return func.coalesce(FigureRequest.participation_id, FigureRequest.application_id)
+
+
+def is_from(company_id: SQLColumnExpression[UUID | None]) -> ColumnElement[bool]:
+    """Return what is true of requests whose place came from a company that was taken over.
+
+    With NULL it is true of those of their organisation's own places.
+    """
+    return company_taken_over(place_of_request()).is_not_distinct_from(company_id)
+
+
+def tells_of_buyer() -> ColumnElement[bool]:
+    """Return what is true of a request about a day after a takeover, unless it tells of the end."""
+    holder = former_holder(
+        place_of_request(), FormerHolder.is_takeover & (FormerHolder.to_on <= FigureRequest.as_of)
+    )
+    return holder.is_not(None) & (FigureRequest.fate.is_(None) | FigureRequest.fate.not_in(OVER))
 
 
 def is_participation_in(scope: Scope) -> ColumnElement[bool]:

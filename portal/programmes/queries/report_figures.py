@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from uuid import UUID
 
 from sqlalchemy import Row, select
@@ -29,7 +29,7 @@ from portal.programmes.queries.portfolio_changes import (
 from portal.programmes.queries.portfolio_scope import is_of_participant
 from portal.programmes.queries.report_sections import ReportPeriod
 from portal.programmes.rules.funder_reports import ReportNumber, ReportSection
-from portal.programmes.rules.portfolio import FigureChange, compare_start_and_now
+from portal.programmes.rules.portfolio import FigureChange, StartAndNow, compare_start_and_now
 
 #: The worker reads with the rights of the programme staff who ordered the report.
 TEAM = Actor(id=PORTAL.id, name="", staff=frozenset({StaffRole.PROGRAMMES}))
@@ -103,17 +103,28 @@ def participants(programme: Programme) -> Mapping[UUID, Row[UUID, str, UUID | No
 def changes_by_company(
     programme: Programme, requested: Sequence[Figure], period: ReportPeriod
 ) -> Mapping[str, Mapping[UUID, FigureChange]]:
-    """Compare the start with the last day of a report, by key of the figure and company."""
-    by_key = {figure.key: figure for figure in requested}
+    """Compare the start with the last day of a report, by key of the figure and company.
+
+    A company brings its own figures and those of the companies that it took over, as one.
+    """
     statement = select_starts_and_nows(
         programme, requested, today=period.today, until=period.to_on, actor=TEAM
     )
     rows = db.session.execute(statement.add_columns(First.organisation_id))
-    changes: dict[str, dict[UUID, FigureChange]] = defaultdict(dict)
+    answers: dict[str, dict[UUID, list[StartAndNow]]] = defaultdict(lambda: defaultdict(list))
     for key, turned_down, *columns, company in rows:
         if not turned_down:
-            figure, answers = by_key[key], [start_and_now(columns)]
-            changes[key][company] = compare_start_and_now(
-                answers, figure.total, is_share=figure.is_share
-            )
-    return changes
+            answers[key][company].append(start_and_now(columns))
+    return {
+        figure.key: {id: change_of(figure, own) for id, own in answers[figure.key].items()}
+        for figure in requested
+    }
+
+
+def change_of(figure: Figure, answers: Sequence[StartAndNow]) -> FigureChange:
+    """Compare what one company brings to a figure; of several per cents it brings the average."""
+    change = compare_start_and_now(answers, figure.total, is_share=figure.is_share)
+    if not figure.is_share or change.counted < 2:
+        return change
+    before, now = (round((each or 0) / change.counted) for each in (change.before, change.now))
+    return replace(change, before=before, now=now)

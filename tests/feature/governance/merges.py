@@ -33,3 +33,16 @@ def merge_rows(app, session, make, model, survivor, duplicate):
     with app.test_request_context():
         assert len(sentences(clashes)) == len(clashes)
     return {clash["what"]: clash.get("number") for clash in clashes}
+
+
+def registered(name, number):
+    """Return what makes an organisation a company with a number of its own."""
+    names = {"display_name": name, "legal_name": f"{name} AS"}
+    return {**names, "number_kind": "norwegian", "number": number}
+
+
+BUYER, BOUGHT = registered("Buyer", "310000014"), registered("Bought", "310000022")
+
+
+def buyer_and_bought(make):
+    return make.Organisation(**BUYER), make.Organisation(**BOUGHT)

@@ -27,6 +27,7 @@ from portal.models import (
     BodyKind,
     BodyMeeting,
     BodySeat,
+    FormerHolder,
     MemberAttendance,
     Membership,
     Organisation,
@@ -35,6 +36,7 @@ from portal.models import (
     ResultRow,
 )
 from portal.models.members.addresses import is_reachable
+from portal.models.members.merges import former_holder
 from portal.platform import language
 from portal.platform.names import are_called
 from portal.platform.paging import Order, PageOfRows, page
@@ -294,12 +296,18 @@ def select_approved_members(meeting: BodyMeeting) -> AnySelect:
 
 
 def votes_of_member(meeting: BodyMeeting) -> ColumnElement[int]:
-    """Return how many votes an organisation has on the day of a meeting."""
-    voting = select_voting_members(day_of(meeting))
-    own = voting.with_only_columns(voting.selected_columns.weight).where(
+    """Return how many votes an organisation has on the day of a meeting.
+
+    After a takeover the buyer has both memberships, and each counts for who had it then.
+    """
+    day = day_of(meeting)
+    voting = select_voting_members(day)
+    votes = voting.with_only_columns(voting.selected_columns.weight).where(
         Membership.organisation_id == MEMBER_ID
     )
-    return func.coalesce(own.scalar_subquery(), 0)
+    former = former_holder(Membership.id, FormerHolder.is_takeover & (FormerHolder.to_on > day))
+    own = votes.where(func.coalesce(former, Membership.organisation_id) == Organisation.id)
+    return func.coalesce(own.scalar_subquery(), votes.scalar_subquery(), 0)
 
 
 def quorum_of(meeting: BodyMeeting, there: int) -> Quorum:

@@ -19,6 +19,7 @@ from portal.models import (
     StaffGrant,
     StaffRole,
 )
+from portal.models.members.merges import former_holder
 from portal.platform import language
 from portal.platform.paging import Order, PageOfRows, fetch_for_file, page
 
@@ -34,12 +35,8 @@ def end_of_day(day: date) -> datetime:
 def holder_name(held_id: SQLColumnExpression[UUID], was_theirs: ColumnElement[bool]) -> Label[str]:
     """Name who had a membership or role: the first former holder that fits, else today's."""
     former = aliased(Organisation)
-    before_merge = (
-        select(former.display_name)
-        .join(FormerHolder, FormerHolder.organisation_id == former.id)
-        .where(FormerHolder.held_id == held_id, was_theirs)
-        .order_by(FormerHolder.created_at, FormerHolder.id)
-        .limit(1)
+    before_merge = select(former.display_name).where(
+        former.id == former_holder(held_id, was_theirs)
     )
     return func.coalesce(before_merge.scalar_subquery(), Organisation.display_name).label("holder")
 

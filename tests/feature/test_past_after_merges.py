@@ -1,0 +1,122 @@
+"""What is over reads as before once companies or accounts are merged."""
+
+import csv
+
+import pytest
+
+from portal.aid import notices
+from portal.extensions import db
+from portal.models import AidEntry
+from tests.factories.base import days
+from tests.feature.governance.merges import (
+    BOUGHT,
+    BUYER,
+    buyer_and_bought,
+    merge_organisations,
+    merge_people,
+)
+
+pytestmark = pytest.mark.both_databases
+
+
+@pytest.fixture
+def read_file(browser):
+    def columns(wanted, endpoint, **values):
+        browser.get(endpoint, kind="csv", **values)
+        lines = browser.response.text.lstrip("\ufeff").splitlines()
+        return [[row[key] for key in wanted] for row in csv.DictReader(lines, delimiter=";")]
+
+    return columns
+
+
+@pytest.fixture
+def approved_meeting(make, browser):
+    """A meeting of a board that had its quorum by Per, who sits for a company."""
+    board, company = make.Body(quorum_percent=50), make.voting_member()
+    chair, absent = make.BodySeat(body=board, role="chair"), make.BodySeat(body=board)
+    per = make.colleague(company, name="Per Dahl")
+    seat = make.BodySeat(body=board, person=per, organisation=company)
+    meeting = make.BodyMeeting(body=board, starts_at=days(-1), state="held")
+    item = make.AgendaItem(
+        meeting=meeting, purpose="decide", proposal="Borrow.", minutes_text="Yes."
+    )
+    for each, presence in ((chair, "present"), (seat, "present"), (absent, "absent")):
+        make.MeetingAttendance(meeting=meeting, seat=each, presence=presence)
+    browser.sign_in(chair.person)
+    browser.fill("governance.resolve", {"outcome": "adopted"}, id=item.id)
+    browser.press("governance.meeting", "Send the minutes", id=meeting.id)
+    for person in (per, chair.person):
+        browser.sign_in(person)
+        browser.send("governance.approve_minutes", id=meeting.id)
+    return meeting, per
+
+
+def test_who_sat_for_a_company_was_there_and_counts_in_corrected_minutes(
+    app, session, make, browser, approved_meeting
+):
+    meeting, per = approved_meeting
+    merge_people(app, session, make, make.Person(name="P. Dahl"), per)
+    assert "Per Dahl" in browser.get("governance.meeting", id=meeting.id).main.text
+    browser.send("governance.reopen_minutes", id=meeting.id)
+    browser.send("governance.send_minutes", id=meeting.id, expect=302)
+
+
+@pytest.mark.parametrize(("buyers", "boughts"), [(5, 1), (1, 5)])
+def test_corrected_minutes_give_each_member_the_votes_that_it_had(
+    app, session, make, browser, buyers, boughts
+):
+    make.MembershipTerms(votes_counted="by_tier")
+    assembly = make.Body(kind="assembly")
+    both = make.voting_member(buyers, **BUYER), make.voting_member(boughts, **BOUGHT)
+    meeting = make.BodyMeeting(body=assembly, starts_at=days(-3), state="held", electorate=2)
+    make.AgendaItem(meeting=meeting, minutes_text="Agreed.")
+    for each in both:
+        make.MemberAttendance(meeting=meeting, organisation=each, presence="present")
+    browser.sign_in(make.BodySeat(body=assembly, role="chair").person)
+    browser.press("governance.meeting", "Send the minutes", id=meeting.id)
+    merge_organisations(app, session, make, *both)
+    browser.send("governance.reopen_minutes", id=meeting.id)
+    browser.press("governance.meeting", "Send the minutes", id=meeting.id)
+    there = browser.get("governance.minutes", id=meeting.id).aside.get_text(" ").split()
+    assert f"Bought ({boughts}), Buyer ({buyers})" in " ".join(there)
+
+
+@pytest.mark.parametrize("is_takeover", [True, False])
+def test_a_grant_is_reported_under_the_number_that_got_it(
+    app, session, make, browser, read_file, is_takeover
+):
+    entry = make.AidEntry(organisation=make.Organisation(**BOUGHT if is_takeover else {}))
+    browser.sign_in(make.staff("programmes"))
+    browser.send("aid.list_for_register", id=entry.id)
+    merge_organisations(app, session, make, make.Organisation(**BUYER), entry.organisation)
+    recipient = BOUGHT if is_takeover else BUYER
+    assert read_file(["Organisation number"], "aid.register_lines") == [[recipient["number"]]]
+    with app.test_request_context():
+        named = notices.contents(db.session.get_one(AidEntry, entry.id))["recipient"]
+    assert named[:2] == [recipient["legal_name"], recipient["number"]]
+
+
+def test_an_application_has_the_number_of_who_applied(app, session, make, browser, read_file):
+    buyer, bought = buyer_and_bought(make)
+    call = make.Application(organisation=bought, sent=True, state="unsuccessful").call
+    merge_organisations(app, session, make, buyer, bought)
+    browser.sign_in(make.staff("programmes"))
+    wanted = ["Applicant", "Organisation number"]
+    rows = read_file(wanted, "programmes.export_applications", id=call.id)
+    assert rows == [["Bought", BOUGHT["number"]]]
+
+
+def test_the_list_for_invoices_of_a_past_event_stays(app, session, make, browser, read_file):
+    event, both = make.Event(past=True), buyer_and_bought(make)
+    ticket = make.ticket(event, 10)
+    for company, reference in zip(both, ("PO-1", ""), strict=True):
+        registration = make.Registration(
+            event=event, organisation=company, purchase_reference=reference,
+            registered_by=make.colleague(company),
+        )  # fmt: skip
+        make.delegate(ticket, registration=registration)
+    browser.sign_in(make.staff("events"))
+    wanted = ["Name", "Organisation", "Purchase reference", "Registered by"]
+    before = read_file(wanted, "events.export_delegates", slug=event.slug)
+    assert "registrations_over" in merge_organisations(app, session, make, *both)
+    assert read_file(wanted, "events.export_delegates", slug=event.slug) == before
