@@ -153,7 +153,7 @@ def at(monkeypatch: pytest.MonkeyPatch) -> Callable[[datetime], None]:
 
     def set_clock(moment: datetime) -> None:
         # Not `clock.now` itself: the defaults of columns hold that function, and would not follow.
-        monkeypatch.setattr(clock, "TOLD", ContextVar("told", default=moment))
+        monkeypatch.setattr(clock, "FIXED_TIME", ContextVar("fixed_time", default=moment))
 
     return set_clock
 

@@ -63,7 +63,7 @@ def names_as_replaced(whose: DataSubject) -> ColumnElement[bool]:
     return by_name | (Delegate.id.in_(passed_on) & (Delegate.replaced_name != ""))
 
 
-HOLDINGS = (
+CATEGORIES = (
     DataCategory(
         key="events",
         label=N_("Places at events"),
@@ -152,4 +152,4 @@ HOLDINGS = (
 
 def init_app() -> None:
     """Register the personal data that is stored, its purpose, and how it is exported."""
-    register(*HOLDINGS)
+    register(*CATEGORIES)

@@ -33,11 +33,6 @@ def manages_ticket(actor: Actor, _ticket: TicketType) -> bool:
     return event_staff(actor)
 
 
-def registers_at_event(actor: Actor, _event: Event) -> bool:
-    """Everybody who belongs to an organisation, and staff on its behalf."""
-    return bool(actor.standings) or event_staff(actor)
-
-
 def comes_alone(actor: Actor, event: Event) -> bool:
     """Everybody with a proven address, where no organisation is needed; and staff on the phone."""
     return event_staff(actor) or (event.open_to_all and (actor is PORTAL or actor.verified))

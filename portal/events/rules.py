@@ -14,7 +14,6 @@ from portal.models import (
     Organisation,
     TicketType,
     UnconfirmedRegistration,
-    VatCode,
 )
 
 #: No event lasts longer, so none that began before is still to come.
@@ -31,14 +30,7 @@ IS_SETTLED = Sentence(N_("This event is over or cancelled. It stays as it was.")
 OFFER_ENDS_SOON = timedelta(hours=24)
 #: So long after its end an offer is left alone, for an answer that arrived in time and waits.
 ANSWER_GRACE = timedelta(minutes=2)
-#: Per cent, as the Norwegian VAT Act has them.
-RATES = {
-    VatCode.STANDARD: 25,
-    VatCode.FOOD: 15,
-    VatCode.LOW: 12,
-    VatCode.ZERO: 0,
-    VatCode.EXEMPT: 0,
-}
+
 
 NO_ALTERNATIVE = Sentence(
     N_("Describe the picture for those who do not see it, or say that it is only decoration.")
@@ -266,13 +258,3 @@ def why_undescribed(decorative: bool, texts: Sequence[str]) -> Sentence | None:
     if decorative:
         return BOTH if written else None
     return None if written else NO_ALTERNATIVE
-
-
-def vat_of(price_ore: int, code: VatCode) -> int:
-    """Return the value added tax on a price, rounded half up to a whole hundredth."""
-    return (price_ore * RATES[code] + 50) // 100
-
-
-def gross_price(price_ore: int, code: VatCode) -> int:
-    """Return a price with value added tax."""
-    return price_ore + vat_of(price_ore, code)

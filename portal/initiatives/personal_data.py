@@ -13,7 +13,7 @@ SUPPORT = N_(
 )
 STILL_THEIRS = still_belongs(HelpRequest.asked_by_id, HelpRequest.organisation_id)
 
-HOLDINGS = (
+CATEGORIES = (
     DataCategory(
         key="initiatives",
         label=N_("Initiatives that they work in"),
@@ -57,4 +57,4 @@ HOLDINGS = (
 
 def init_app() -> None:
     """Register the personal data that is stored, its purpose, and how it is exported."""
-    register(*HOLDINGS)
+    register(*CATEGORIES)

@@ -45,7 +45,7 @@ def is_named_unread(whose: DataSubject) -> ColumnElement[bool]:
     return is_unread() & (wrote_it | mentioned_in(Article.byline)(whose))
 
 
-HOLDINGS = (
+CATEGORIES = (
     DataCategory(
         key="articles",
         label=N_("News that they wrote or proposed"),
@@ -98,4 +98,4 @@ HOLDINGS = (
 
 def init_app() -> None:
     """Register the personal data that is stored, its purpose, and how it is exported."""
-    register(*HOLDINGS)
+    register(*CATEGORIES)

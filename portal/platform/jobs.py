@@ -337,7 +337,7 @@ def work_in_lane(app: Flask, lane: ColumnElement[bool], stop: Event) -> None:
 
 
 def drain(most: int = 10_000) -> int:
-    """Do all that can be done now and return how much: for tests and the demo."""
+    """Do all that can be done now and return how much: for tests."""
     return next(done for done in range(most) if not run_one())
 
 

@@ -29,7 +29,7 @@ def flash_read_by(readers: Sequence[Person | str], text: str) -> bool:
     return False
 
 
-def flash_people_told(addresses: Sequence[str], text: str) -> None:
+def flash_people_notified(addresses: Sequence[str], text: str) -> None:
     """Say that the owners of some addresses are told, or name those who get no letter."""
     unreached = names_not_reached(addresses)
     flash(_("Saved.") if unreached else text, "good")

@@ -2,7 +2,7 @@
 
 import pytest
 
-from portal.initiatives.personal_data import HOLDINGS
+from portal.initiatives.personal_data import CATEGORIES
 from portal.models import BodyKind, StartRule
 from portal.platform.personal_data import DataSubject
 
@@ -69,7 +69,7 @@ def test_a_copy_of_somebodys_data_names_what_has_a_norwegian_name_only(app, sess
     session.commit()
     whose = DataSubject(id=person.id, name=person.name, addresses=())
     with app.app_context():
-        rows = [row for holding in HOLDINGS for row in holding.rows(whose)]
+        rows = [row for category in CATEGORIES for row in category.rows(whose)]
     assert [row["name_nb"] for row in rows] == ["Lydsenteret", "Råd"]
 
 

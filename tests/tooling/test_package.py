@@ -91,11 +91,13 @@ def test_the_installed_portal_starts_lets_people_in_and_ends(installed, tmp_path
     assert contents(package) == before
 
 
-def test_it_has_the_commands_of_a_checkout(installed, tmp_path):
-    variables = {"DEMO": "0", "INSTANCE_DIR": str(tmp_path / "instance")}
+@pytest.mark.parametrize("level", ["INFO", "wrong"])
+def test_it_has_the_commands_of_a_checkout(installed, tmp_path, level):
+    variables = {"LOG_LEVEL": level, "INSTANCE_DIR": str(tmp_path / "instance")}
     told = call(installed / "bin" / "portal", "--help", cwd=tmp_path, **variables)
     named = {line.split()[0] for line in told.partition("Commands:")[2].splitlines() if line}
     assert {*COMMANDS, "db"} <= named
+    assert not (tmp_path / "instance").exists()
 
 
 def test_it_drafts_no_migration_into_the_package(installed, tmp_path):

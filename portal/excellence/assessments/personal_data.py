@@ -45,7 +45,7 @@ def parts_of(subject: DataSubject) -> Select[UUID]:
     return select(AssessmentExpert.id).where(AssessmentExpert.person_id == subject.id)
 
 
-HOLDINGS = (
+CATEGORIES = (
     DataCategory(
         key="assessment_experts",
         label=N_("Assessments of the cluster that they took part in as an expert"),
@@ -95,4 +95,4 @@ HOLDINGS = (
 
 def init_app() -> None:
     """Register the personal data that is stored, its purpose, and how it is exported."""
-    register(*HOLDINGS)
+    register(*CATEGORIES)

@@ -40,7 +40,7 @@ class PostsUnderName(DataCategory):
         db.session.execute(nameless, execution_options={"synchronize_session": False})
 
 
-HOLDINGS = (
+CATEGORIES = (
     DataCategory(
         key="office_posts",
         label=N_("Their post in the office of the cluster"),
@@ -83,4 +83,4 @@ HOLDINGS = (
 
 def init_app() -> None:
     """Register the personal data that is stored, its purpose, and how it is exported."""
-    register(*HOLDINGS)
+    register(*CATEGORIES)

@@ -7,7 +7,7 @@ from portal.models import Body, BodySeat, Organisation, SeatRequest
 from portal.platform.personal_data import DataCategory, Erasure, by_person, register
 
 BODY_NAME = func.coalesce(func.nullif(Body.name_en, ""), Body.name_nb)
-HOLDINGS = (
+CATEGORIES = (
     DataCategory(
         key="seats",
         label=N_("Seats in boards and groups of the cluster"),
@@ -42,4 +42,4 @@ HOLDINGS = (
 
 def init_app() -> None:
     """Register the personal data that is stored, its purpose, and how it is exported."""
-    register(*HOLDINGS)
+    register(*CATEGORIES)

@@ -64,7 +64,7 @@ NOTE_AUTHOR = (
 )
 #: On what a body keeps to itself, a copy has only the owner's own note: they may have left it.
 SHOWS_NOTE = (Resolution.audience != GovernanceAudience.BODY) | (FollowUp.owner_id == NOTE_AUTHOR)
-HOLDINGS = (
+CATEGORIES = (
     DataCategory(
         key="body_meetings",
         label=N_("Meetings of bodies that they were called to"),
@@ -130,4 +130,4 @@ HOLDINGS = (
 
 def init_app() -> None:
     """Register the personal data that is stored, its purpose, and how it is exported."""
-    register(*HOLDINGS)
+    register(*CATEGORIES)

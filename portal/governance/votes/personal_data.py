@@ -8,7 +8,7 @@ RECORD = N_("The protocol of the members’ assembly is kept as it was certified
 #: Whom the office thinks of for an election is its own until the vote is announced.
 ANNOUNCED = Ballot.state != BallotState.DRAFT
 
-HOLDINGS = (
+CATEGORIES = (
     DataCategory(
         key="candidacies",
         label=N_("Elections in which they stood"),
@@ -51,4 +51,4 @@ HOLDINGS = (
 
 def init_app() -> None:
     """Register the personal data that is stored, its purpose, and how it is exported."""
-    register(*HOLDINGS)
+    register(*CATEGORIES)

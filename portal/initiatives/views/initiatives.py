@@ -42,7 +42,7 @@ from portal.web.access import (
     signed_in,
 )
 from portal.web.exports import download
-from portal.web.flashes import flash_people_told
+from portal.web.flashes import flash_people_notified
 
 
 def back_to(initiative: Initiative) -> ResponseReturnValue:
@@ -199,7 +199,7 @@ def add_person(initiative: Initiative, form: ColleagueForm) -> ResponseReturnVal
     if not form.accepted:
         return form.page("initiatives/add_person.html", initiative=initiative)
     service.add_person(initiative, form.colleague(), actor=current_actor(), now=request_time())
-    flash_people_told([form.colleague().email], _("Saved. We have written to them."))
+    flash_people_notified([form.colleague().email], _("Saved. We have written to them."))
     return back_to(initiative)
 
 

@@ -127,7 +127,7 @@ def answer(help_request: HelpRequest, form: AnswerForm) -> ResponseReturnValue:
             keeps_aid=policy.programme_staff(current_actor()),
         )
     send_answer(help_request, form)
-    flash_told(help_request, _("They have your answer."))
+    flash_company_notified(help_request, _("They have your answer."))
     return back_to(help_request)
 
 
@@ -145,7 +145,7 @@ def send_answer(help_request: HelpRequest, form: AnswerForm) -> None:
         service.ask_company(help_request, text, version=version, actor=actor, now=now)
 
 
-def flash_told(help_request: HelpRequest, text: str) -> None:
+def flash_company_notified(help_request: HelpRequest, text: str) -> None:
     """Say that those who asked are told, or that our letters reach none of them."""
     flash_read_by(queries.people_who_asked(help_request, now=request_time()), text)
 
@@ -163,7 +163,7 @@ def call_off(help_request: HelpRequest, form: CallOffForm) -> ResponseReturnValu
     service.call_off(
         help_request, reason, version=version, actor=current_actor(), now=request_time()
     )
-    flash_told(help_request, _("They are told why."))
+    flash_company_notified(help_request, _("They are told why."))
     return back_to(help_request)
 
 

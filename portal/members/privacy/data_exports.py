@@ -106,8 +106,8 @@ def write_export(id: UUID) -> None:
         merged = [requests.data_subject(each) for each in requests.merged_accounts(person.id)]
     content = BytesIO()
     with ZipFile(content, "w", ZIP_DEFLATED) as archive:
-        for number, holding in enumerate(personal_data.exported_categories(), start=1):
-            enclose_rows(archive, holding, whose, *merged)
+        for number, category in enumerate(personal_data.exported_categories(), start=1):
+            enclose_rows(archive, category, whose, *merged)
             with transaction():
                 row = db.session.get(PersonalExport, id, with_for_update=True)
                 if row is None:  # its owner was erased meanwhile
@@ -119,16 +119,16 @@ def write_export(id: UUID) -> None:
 
 
 def enclose_rows(
-    archive: ZipFile, holding: DataCategory, whose: DataSubject, *merged: DataSubject
+    archive: ZipFile, category: DataCategory, whose: DataSubject, *merged: DataSubject
 ) -> None:
     """Put one kind of data into a copy, where there is any."""
     with transaction(writing=False):
-        rows: Rows = [row_as_json(row) for row in holding.rows(whose, *merged)]
+        rows: Rows = [row_as_json(row) for row in category.rows(whose, *merged)]
         if not rows:
             return
-        archive.writestr(f"{holding.key}.json", json.dumps(rows, indent=2, ensure_ascii=False))
+        archive.writestr(f"{category.key}.json", json.dumps(rows, indent=2, ensure_ascii=False))
         cells = [list(row.values()) for row in rows]
-        archive.writestr(f"{holding.key}.csv", as_csv([list(rows[0]), *cells]))
+        archive.writestr(f"{category.key}.csv", as_csv([list(rows[0]), *cells]))
 
 
 def row_as_json(row: Mapping[str, object]) -> dict[str, object]:

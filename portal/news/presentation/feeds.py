@@ -6,7 +6,7 @@ https://www.jsonfeed.org/version/1.1/.
 
 import json
 import re
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from email.utils import format_datetime
@@ -226,4 +226,3 @@ WRITERS: Mapping[str, Callable[[Feed], bytes]] = {
     "rss": as_rss,
     "json": as_json,
 }
-NAMES: Iterable[tuple[str, str]] = (("rss", "RSS"), ("atom", "Atom"), ("json", "JSON Feed"))

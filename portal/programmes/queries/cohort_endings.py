@@ -125,7 +125,7 @@ def open_parts(cohort: Cohort) -> OpenParts:
     )
 
 
-def not_told_of_end(cohort: Cohort, *, actor: Actor, now: datetime) -> Sequence[str]:
+def not_notified_of_end(cohort: Cohort, *, actor: Actor, now: datetime) -> Sequence[str]:
     """Name the companies and applicants whom no letter would reach if a cohort ended now."""
     if is_for_the_record(cohort):
         return ()

@@ -58,7 +58,7 @@ def people_of_session(session: MentorSession, *, now: datetime) -> Sequence[Pers
     return [*mentor_to_notify(session.mentor), *people_of_company(session, now=now)]
 
 
-def not_told_of_absence(
+def not_notified_of_absence(
     mentor: Mentor, first: date = date.min, last: date = date.max, *, now: datetime
 ) -> Sequence[str]:
     """Name the companies that no letter would reach if a mentor left for some days, or for good."""
@@ -71,7 +71,7 @@ def not_told_of_absence(
     return name_unreached(readers)
 
 
-def not_told_of_return(mentor: Mentor, *, now: datetime) -> Sequence[str]:
+def not_notified_of_return(mentor: Mentor, *, now: datetime) -> Sequence[str]:
     """Name the companies that no letter would reach if a mentor came back early."""
     if mentor.away_until is None or mentor.away_until < today(now=now):
         return []

@@ -28,7 +28,7 @@ def end_cohort(ending: CohortEnding, form: EndCohortForm) -> ResponseReturnValue
     """Name what is open in a cohort, settle it, and complete or cancel the cohort."""
     cohort, actor, now = ending.cohort, current_actor(), request_time()
     if form.accepted:
-        unreached = queries.not_told_of_end(cohort, actor=actor, now=now)
+        unreached = queries.not_notified_of_end(cohort, actor=actor, now=now)
         service.end_cohort(cohort, ending.move, form.closing_plan(), actor=actor, now=now)
         message = _("The cohort is over, and everybody concerned is told.")
         flash(_("Saved.") if unreached or is_for_the_record(cohort) else message, "good")
@@ -80,7 +80,7 @@ def reopen_cohort(cohort: Cohort, form: ReopenCohortForm) -> ResponseReturnValue
 
 def flash_reopened(cohort: Cohort) -> None:
     """Say that a cohort is back, and who gets no letter: those who would get none of its end."""
-    unreached = queries.not_told_of_end(cohort, actor=current_actor(), now=request_time())
+    unreached = queries.not_notified_of_end(cohort, actor=current_actor(), now=request_time())
     message = _("The cohort is back, and everybody concerned is told.")
     flash(_("Saved.") if unreached or is_for_the_record(cohort) else message, "good")
     warn_of_companies_without_reader(unreached)

@@ -49,7 +49,7 @@ from portal.programmes.rules.offers import OVER, no_free_place
 from portal.programmes.rules.register_figures import closure_figure
 from portal.programmes.service import cohort_days, cohorts as service, returns
 from portal.programmes.views.blueprint import bp
-from portal.programmes.views.flashes import flash_applicant_told, warn_of_ungranted_hours
+from portal.programmes.views.flashes import flash_applicant_notified, warn_of_ungranted_hours
 from portal.programmes.workflow import PARTICIPATION
 from portal.web.access import allows, current_actor, request_time, sees
 from portal.web.flashes import flash_read_by
@@ -142,7 +142,7 @@ def warn_of_unconfirmed(company: Organisation, participation: Participation) -> 
         )  # fmt: skip
 
 
-def flash_told(participation: Participation, text: str) -> None:
+def flash_company_notified(participation: Participation, text: str) -> None:
     """Say what happened and that the company is told, unless it got no letter."""
     if should_notify(participation):
         flash_read_by(queries.company_to_notify(participation, now=request_time()), text)
@@ -260,7 +260,9 @@ def finish_participation(
         actor=current_actor(),
         now=request_time(),
     )
-    flash_told(participation, _("The company has finished without graduating, and it is told."))
+    flash_company_notified(
+        participation, _("The company has finished without graduating, and it is told.")
+    )
     warn_of_ungranted_hours(Participation.id == participation.id)
     return redirect_to_cohort(participation.id)
 
@@ -288,7 +290,7 @@ def end_participation(participation: Participation, form: EndForm) -> ResponseRe
     if form.by_mistake and form.by_mistake.data:
         service.take_out(participation, reason=reason, by_language=texts, actor=actor, now=now)
         text = _("The company is out of the cohort again, and it is told. Its place is free.")
-        flash_told(participation, text)
+        flash_company_notified(participation, text)
         return redirect(url_for(".cohort", id=participation.cohort_id))
     release_place(participation, form)
     return redirect_to_cohort(participation.id)
@@ -304,12 +306,12 @@ def release_place(participation: Participation, form: EndForm) -> None:
             participation, reason=reason, by_language=texts, actor=actor, now=now
         )
         text = _("The company is on the waiting list again, and it is told. Its place is free.")
-        flash_applicant_told(require_found(came_by), text)
+        flash_applicant_notified(require_found(came_by), text)
     else:
         service.terminate_participation(
             participation, reason=reason, by_language=texts, actor=actor, now=now
         )
-        flash_told(participation, _("The participation has ended. Its place is free."))
+        flash_company_notified(participation, _("The participation has ended. Its place is free."))
 
 
 @bp.route("/participations/<uuid:id>/readmit", methods=["GET", "POST"])
@@ -332,7 +334,7 @@ def readmit(participation: Participation, form: ReadmitForm) -> ResponseReturnVa
         actor=current_actor(),
         now=request_time(),
     )
-    flash_told(participation, _("The company is back in the cohort, and it is told."))
+    flash_company_notified(participation, _("The company is back in the cohort, and it is told."))
     if comes_back:
         flash(_("What you took back of its aid is granted again, and counts from today."))
     return redirect_to_cohort(participation.id)

@@ -15,7 +15,7 @@ from portal.programmes.queries.revisions import SentApplication, compare_revisio
 from portal.programmes.rules.reopenings import not_reopenable
 from portal.programmes.service import corrections as service, reopenings
 from portal.programmes.views.blueprint import bp
-from portal.programmes.views.flashes import flash_applicant_told
+from portal.programmes.views.flashes import flash_applicant_notified
 from portal.web.access import allows, current_actor, request_time, sees
 
 
@@ -65,7 +65,7 @@ def reopen(application: Application, form: ReopenForm) -> ResponseReturnValue:
             now=request_time(),
         )
         message = _("These pages are open again, and we wrote to the applicant.")
-        flash_applicant_told(application, message)
+        flash_applicant_notified(application, message)
         return redirect(url_for(".assess", id=application.id))
     decided = application.pending_decision is not None
     closed = not_reopenable(application, decided=decided, now=request_time())

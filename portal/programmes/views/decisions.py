@@ -35,7 +35,7 @@ from portal.programmes.service.support import unfit_offers, why_not_today
 from portal.programmes.views.applications import answers_context
 from portal.programmes.views.blueprint import bp
 from portal.programmes.views.call_applications import filter_of_list
-from portal.programmes.views.flashes import flash_applicant_told, warn_of_unreached_applicants
+from portal.programmes.views.flashes import flash_applicant_notified, warn_of_unreached_applicants
 from portal.programmes.views.messages import conversation_context
 from portal.programmes.workflow import APPLICATION, DECISION
 from portal.web.access import allows, current_actor, request_time
@@ -111,7 +111,7 @@ def assess_again(application: Application, form: AssessAgainForm) -> ResponseRet
             application, reason=why, by_language=texts, actor=actor, now=request_time()
         )
         message = _("The application is in assessment again, and the applicant is told.")
-        flash_applicant_told(application, message)
+        flash_applicant_notified(application, message)
         if not queries.checklist(application).complete:
             flash(_("Its checklist is not filled in. Do that before you decide."), "warning")
         return redirect_to_decision(application)
@@ -189,7 +189,7 @@ def publish_decision(decision: ApplicationDecision) -> ResponseReturnValue:
     """Let one decision take effect."""
     service.publish_decision(decision, actor=current_actor(), now=request_time())
     message = _("The decision is published, and the applicant is told.")
-    flash_applicant_told(decision.application, message)
+    flash_applicant_notified(decision.application, message)
     return redirect_to_decision(decision.application)
 
 

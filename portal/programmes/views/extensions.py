@@ -15,7 +15,7 @@ from portal.programmes.queries.organisations import organisation as organisation
 from portal.programmes.rules import extensions as rules
 from portal.programmes.service import extensions as service
 from portal.programmes.views.blueprint import bp
-from portal.programmes.views.flashes import flash_applicant_told
+from portal.programmes.views.flashes import flash_applicant_notified
 from portal.web.access import allows, current_actor, request_time
 from portal.web.flashes import flash_read_by
 
@@ -29,7 +29,7 @@ def extensions(call: Call, form: CallExtensionForm) -> ResponseReturnValue:
         service.extend_deadline(
             call, organisation, **form.arguments(), actor=actor, now=request_time()
         )
-        flash_told(call, organisation.id, _("They have more time, and we wrote to them."))
+        flash_notified(call, organisation.id, _("They have more time, and we wrote to them."))
         return redirect(url_for(".extensions", id=call.id))
     granted, sent, now = queries.extensions_of(call), queries.sent_since(call), request_time()
     refusals = {
@@ -51,7 +51,7 @@ def take_extension_back(extension: DeadlineExtension) -> ResponseReturnValue:
     """Take back the time that was given to the wrong organisation."""
     service.take_back(extension, actor=current_actor(), now=request_time())
     text = _("They have as long as everybody else, and we wrote to them.")
-    flash_told(extension.call, extension.organisation_id, text)
+    flash_notified(extension.call, extension.organisation_id, text)
     return redirect(url_for(".extensions", id=extension.call_id))
 
 
@@ -65,7 +65,7 @@ def extend(application: Application, form: ExtensionForm) -> ResponseReturnValue
         service.extend_deadline(
             call, organisation, **form.arguments(), actor=actor, now=request_time()
         )
-        flash_applicant_told(application, _("They have more time, and we wrote to them."))
+        flash_applicant_notified(application, _("They have more time, and we wrote to them."))
         return redirect(url_for(".assess", id=application.id))
     return form.page(
         "programmes/corrections/extend.html",
@@ -74,7 +74,7 @@ def extend(application: Application, form: ExtensionForm) -> ResponseReturnValue
     )
 
 
-def flash_told(call: Call, organisation_id: UUID, text: str) -> None:
+def flash_notified(call: Call, organisation_id: UUID, text: str) -> None:
     """Say that an organisation is told of its time, if anybody there reads such letters."""
     application = live_application(call, organisation_id)
     flash_read_by(service.people_to_notify(organisation_id, application, now=request_time()), text)

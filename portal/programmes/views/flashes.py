@@ -26,24 +26,24 @@ from portal.web.access import current_actor, request_time
 from portal.web.flashes import flash_read_by, warn_of_unreached
 
 
-def flash_applicant_told(application: Application, text: str) -> None:
+def flash_applicant_notified(application: Application, text: str) -> None:
     """Say that an applicant is told, or that nobody there gets such letters."""
     flash_read_by(applicants_to_notify(application, now=request_time()), text)
 
 
-def flash_both_told(mentoring: Mentoring, text: str) -> None:
+def flash_both_notified(mentoring: Mentoring, text: str) -> None:
     """Say that a mentor and a company are told, or which of them gets no letter."""
     both = people_of_mentoring(mentoring, now=request_time())
     company = [each for each in both if each.id != mentoring.mentor.person_id]
-    flash_sides_told(mentoring, company, text)
+    flash_sides_notified(mentoring, company, text)
 
 
-def flash_told_of_session(session: MentorSession, text: str) -> None:
+def flash_notified_of_session(session: MentorSession, text: str) -> None:
     """Say that both sides of a session are told, or which of them gets no letter."""
-    flash_sides_told(session, people_of_company(session, now=request_time()), text)
+    flash_sides_notified(session, people_of_company(session, now=request_time()), text)
 
 
-def flash_sides_told(
+def flash_sides_notified(
     about: Mentoring | MentorSession, company: Sequence[Person], text: str
 ) -> None:
     """Say that a mentor and a company's people are told. The side that acts knows anyway."""

@@ -13,7 +13,7 @@ from portal.programmes.queries.programmes import contact_of
 from portal.programmes.rules import stages as rules
 from portal.programmes.service import interviews as service
 from portal.programmes.views.blueprint import bp
-from portal.programmes.views.flashes import flash_applicant_told
+from portal.programmes.views.flashes import flash_applicant_notified
 from portal.web.access import allows, current_actor, request_time
 
 
@@ -61,7 +61,7 @@ def take_interview_time(application: Application, form: TakeTimeForm) -> Respons
         chosen, actor = form.time_id.data, current_actor()
         service.take_time(application, chosen, actor=actor, now=request_time())
         if not actor.belongs_to(application.organisation_id):
-            flash_applicant_told(
+            flash_applicant_notified(
                 application, _("The talk has its time, and the applicant is told.")
             )
             return redirect(url_for(".interview_times", id=application.stage_id))

@@ -25,7 +25,7 @@ from portal.programmes.queries.mentors import mentor as find_mentor
 from portal.programmes.rules import mentor_sessions as rules
 from portal.programmes.rules.mentor_sessions import not_reported_by_both
 from portal.programmes.service import mentor_reports, mentor_sessions as service
-from portal.programmes.views.flashes import flash_told_of_session
+from portal.programmes.views.flashes import flash_notified_of_session
 from portal.programmes.views.mentors import bp
 from portal.programmes.workflow import MENTOR_SESSION
 from portal.web.access import allows, current_actor, request_time, sees
@@ -110,7 +110,9 @@ def book(session: MentorSession, form: BookForm) -> ResponseReturnValue:
         return form.page(page, session=session, own=own, spent=spent, ending=ending)
     actor, topic = current_actor(), form.topic.data or ""
     service.book_session(session, form.chosen_id, topic=topic, actor=actor, now=request_time())
-    flash_told_of_session(session, _("Booked. You get an e-mail with an entry for your calendar."))
+    flash_notified_of_session(
+        session, _("Booked. You get an e-mail with an entry for your calendar.")
+    )
     return redirect_to_session(session)
 
 
@@ -136,7 +138,9 @@ def move(session: MentorSession, form: MoveSessionForm) -> ResponseReturnValue:
         "now": request_time(),
     }
     if service.move_session(session, form.appointment(), **arguments):
-        flash_told_of_session(session, _("Moved. Both sides get an e-mail, and calendars follow."))
+        flash_notified_of_session(
+            session, _("Moved. Both sides get an e-mail, and calendars follow.")
+        )
     return redirect_to_session(session)
 
 
@@ -150,7 +154,7 @@ def cancel(session: MentorSession, form: CancelSessionForm) -> ResponseReturnVal
     actor, reason, reopen = current_actor(), form.reason.data or "", form.reopens(session)
     service.cancel_session(session, reason=reason, reopen=reopen, actor=actor, now=request_time())
     if session.starts_at > request_time():
-        flash_told_of_session(session, _("Cancelled. The other side is told."))
+        flash_notified_of_session(session, _("Cancelled. The other side is told."))
     else:
         flash(_("Cancelled. Nobody gets an e-mail."))
     return redirect_to_session(session)
@@ -233,7 +237,7 @@ def settle(session: MentorSession, form: DisputeForm) -> ResponseReturnValue:
         session, counts, reason=reason, minutes=form.minutes.data, version=version,
         seen=form.seen.data, actor=actor, now=now,
     )  # fmt: skip
-    flash_told_of_session(session, _("Saved. Both sides are told."))
+    flash_notified_of_session(session, _("Saved. Both sides are told."))
     return redirect_to_session(session)
 
 

@@ -12,7 +12,7 @@ from portal.programmes.queries import mentor_sessions as session_queries, mentor
 from portal.programmes.queries.cohorts import participation as find_participation
 from portal.programmes.rules.cohorts import not_in_cohort
 from portal.programmes.service import mentor_sessions, mentorings
-from portal.programmes.views.flashes import flash_both_told, flash_told_of_session
+from portal.programmes.views.flashes import flash_both_notified, flash_notified_of_session
 from portal.programmes.views.mentors import bp
 from portal.web.access import allows, current_actor, request_time, sees
 
@@ -28,7 +28,7 @@ def match(participation: Participation, form: MatchForm) -> ResponseReturnValue:
     mentoring = mentorings.begin_mentoring(
         participation, form.chosen_id, form.terms(), actor=actor, now=now
     )
-    flash_both_told(mentoring, _("The mentor and the company are told."))
+    flash_both_notified(mentoring, _("The mentor and the company are told."))
     return redirect(url_for(".mentoring", id=mentoring.id))
 
 
@@ -82,7 +82,7 @@ def change_terms(mentoring: Mentoring, form: ChangeTermsForm) -> ResponseReturnV
 def end_mentoring(mentoring: Mentoring) -> ResponseReturnValue:
     """End what goes on between a mentor and a company."""
     mentorings.end_mentoring(mentoring, actor=current_actor(), now=request_time())
-    flash_both_told(mentoring, _("Ended. Both sides are told."))
+    flash_both_notified(mentoring, _("Ended. Both sides are told."))
     return redirect(url_for(".mentoring", id=mentoring.id))
 
 
@@ -96,7 +96,7 @@ def plan_session(mentoring: Mentoring, form: PlanSessionForm) -> ResponseReturnV
     actor, now = current_actor(), request_time()
     session = mentor_sessions.plan_session(mentoring, form.appointment(), actor=actor, now=now)
     if session.starts_at > now:
-        flash_told_of_session(session, _("The time is planned."))
+        flash_notified_of_session(session, _("The time is planned."))
     else:
         flash(_("The time is planned."), "good")
     return redirect(url_for(".session", id=session.id))

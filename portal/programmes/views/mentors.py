@@ -20,12 +20,12 @@ from portal.programmes.queries import (
     mentors as queries,
 )
 from portal.programmes.queries.desk import own_participations
-from portal.programmes.queries.mentor_people import not_told_of_absence, not_told_of_return
+from portal.programmes.queries.mentor_people import not_notified_of_absence, not_notified_of_return
 from portal.programmes.rules.mentor_sessions import no_mentor
 from portal.programmes.service import mentors as service
 from portal.programmes.views.flashes import warn_of_companies_without_reader
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
-from portal.web.flashes import flash_people_told
+from portal.web.flashes import flash_people_notified
 
 bp = Blueprint("mentors", __name__, url_prefix="/mentors")
 
@@ -74,7 +74,9 @@ def invite(form: InviteMentorForm) -> ResponseReturnValue:
     service.invite_mentor(
         form.invitee(), key=form.key.data, actor=current_actor(), now=request_time()
     )
-    flash_people_told([form.invitee().email], _("Asked. They answer with a link in the letter."))
+    flash_people_notified(
+        [form.invitee().email], _("Asked. They answer with a link in the letter.")
+    )
     return redirect(url_for(".index"))
 
 
@@ -165,9 +167,9 @@ def away(mentor: Mentor, form: AwayForm) -> ResponseReturnValue:
     absence, version, now = form.absence(), form.edited_version.data, request_time()
     first, last = absence.first, absence.last
     unreached = (
-        not_told_of_absence(mentor, first, last, now=now)
+        not_notified_of_absence(mentor, first, last, now=now)
         if first and last
-        else not_told_of_return(mentor, now=now)
+        else not_notified_of_return(mentor, now=now)
     )
     if service.go_away(mentor, absence, version=version, actor=current_actor(), now=now):
         flash(_("Saved. Companies are told.") if first and not unreached else _("Saved."), "good")
@@ -181,7 +183,7 @@ def away(mentor: Mentor, form: AwayForm) -> ResponseReturnValue:
 @allows(policy.runs_mentor, on=queries.mentor)
 def end(mentor: Mentor) -> ResponseReturnValue:
     """Let somebody be a mentor no more."""
-    unreached = not_told_of_absence(mentor, now=request_time())
+    unreached = not_notified_of_absence(mentor, now=request_time())
     service.end_mentor_role(mentor, actor=current_actor(), now=request_time())
     all_told = _("%(name)s is no mentor any more. Companies are told.", name=mentor.person.name)
     flash(_("Saved.") if unreached else all_told)

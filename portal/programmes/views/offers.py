@@ -23,7 +23,7 @@ from portal.programmes.rules.support import support_lines
 from portal.programmes.service import offers as service
 from portal.programmes.service.support import why_not_today
 from portal.programmes.views.blueprint import bp
-from portal.programmes.views.flashes import flash_applicant_told
+from portal.programmes.views.flashes import flash_applicant_notified
 from portal.programmes.workflow import OFFER
 from portal.web.access import allows, current_actor, request_time, sees
 
@@ -93,7 +93,7 @@ def take_back_offer(offer: Offer, form: TakeBackForm) -> ResponseReturnValue:
             now=request_time(),
         )
         message = _("The offer is taken back, and the applicant is told.")
-        flash_applicant_told(offer.application, message)
+        flash_applicant_notified(offer.application, message)
         return redirect(url_for(".assess", id=offer.application_id))
     may = not is_closed(offer, "revoke")
     return form.page("programmes/offers/take_back.html", offer=offer, may=may)
@@ -114,7 +114,7 @@ def promote(application: Application, form: PromoteForm) -> ResponseReturnValue:
         service.promote_applicant(
             application, reason=reason, actor=current_actor(), now=request_time()
         )
-        flash_applicant_told(application, _("The place is offered, and the applicant is told."))
+        flash_applicant_notified(application, _("The place is offered, and the applicant is told."))
         return redirect(url_for(".cohort", id=application.call.cohort_id))
     return promotion_page(application, form)
 
@@ -149,7 +149,7 @@ def release(application: Application, form: ReleaseForm) -> ResponseReturnValue:
             actor=current_actor(),
             now=request_time(),
         )
-        flash_applicant_told(
+        flash_applicant_notified(
             application, _("The applicant is off the waiting list, and is told why.")
         )
         return redirect(url_for(".cohort", id=application.call.cohort_id))

@@ -22,7 +22,7 @@ from portal.programmes.service import conflicts, reviewers as service
 from portal.programmes.views.blueprint import bp
 from portal.programmes.workflow import CONFLICT
 from portal.web.access import allows, current_actor, request_time
-from portal.web.flashes import flash_people_told
+from portal.web.flashes import flash_people_notified
 
 
 @bp.route("/manage/stages/<uuid:id>/reviewers", methods=["GET", "POST"])
@@ -60,7 +60,7 @@ def invite_reviewers(stage: CallStage, invited: Mapping[str, Sequence[InvitedPer
     ]
     addresses = [each.email for people in invited.values() for each in people]
     if len(before) < len(addresses):
-        flash_people_told(addresses, _("Asked. They answer with a link in the letter."))
+        flash_people_notified(addresses, _("Asked. They answer with a link in the letter."))
     if before:
         names = translate_sentence(list_names(before))
         flash(_("Asked before, so not again: %(names)s.", names=names), "info")

@@ -19,7 +19,6 @@ ALLOWED = {
     "manages_quota": STAFF,
     "manages_ticket": STAFF,
     "manages_delegate": STAFF,
-    "registers_at_event": BELONGING | {"other company"},
     "is_the_portal": {"portal"},
     "portal_or_staff": STAFF | {"portal"},
     "binds_delegate": BINDING,

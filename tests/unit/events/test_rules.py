@@ -6,7 +6,7 @@ from types import SimpleNamespace as Thing
 import pytest
 
 from portal.events import rules
-from portal.models import EventState, VatCode
+from portal.models import EventState
 
 NOW = datetime(2026, 9, 11, 9, tzinfo=UTC)
 DAY, TICK = timedelta(days=1), timedelta(microseconds=1)
@@ -83,23 +83,6 @@ def test_of_an_offer_is_reminded_in_its_last_day_and_not_on_its_heels():
     assert rules.should_remind(NOW, until, now=until - DAY)
     assert not rules.should_remind(NOW, until, now=until)
     assert not rules.should_remind(until - DAY, until, now=until - TICK)
-
-
-@pytest.mark.parametrize(
-    ("price", "code", "vat"),
-    [
-        (100_000, VatCode.STANDARD, 25_000),
-        (100_000, VatCode.FOOD, 15_000),
-        (100_000, VatCode.LOW, 12_000),
-        (100_000, VatCode.ZERO, 0),
-        (100_000, VatCode.EXEMPT, 0),
-        (2, VatCode.STANDARD, 1),
-        (1, VatCode.STANDARD, 0),
-    ],
-)
-def test_value_added_tax_is_rounded_half_up_to_a_hundredth(price, code, vat):
-    assert rules.vat_of(price, code) == vat
-    assert rules.gross_price(price, code) == price + vat
 
 
 def test_dates_are_in_order():

@@ -8,11 +8,11 @@ import pytest
 
 from portal.core.errors import NotAllowed, Refused
 from portal.members.memberships.rules.periods import (
+    calendar_year,
     cannot_request,
     changes_on,
     needs_another,
     quantity_left,
-    window,
     year_around,
 )
 from portal.members.memberships.workflow import EXCLUSION, RENEWAL, TIER_REQUEST
@@ -20,7 +20,6 @@ from portal.models import (
     PORTAL,
     Actor,
     AffiliationRole,
-    BenefitYear,
     StaffRole,
     Standing,
     TierRequestTakes,
@@ -142,9 +141,8 @@ SPLIT = [
 def test_the_parts_of_a_year_count_as_one(day, first, after):
     found = year_around(SPLIT, date.fromisoformat(day))
     assert found == (date.fromisoformat(first), after and date.fromisoformat(after))
-    calendar = window(BenefitYear.CALENDAR, SPLIT, date.fromisoformat(day))
+    calendar = calendar_year(date.fromisoformat(day))
     assert calendar == (date(int(day[:4]), 1, 1), date(int(day[:4]) + 1, 1, 1))
-    assert window(BenefitYear.MEMBERSHIP, SPLIT, date.fromisoformat(day)) == found
 
 
 def test_less_than_nothing_is_never_left():

@@ -11,7 +11,7 @@ from portal.excellence.assessments.service import experts as service
 from portal.excellence.assessments.views.blueprint import bp
 from portal.models import Assessment, AssessmentExpert, ExpertQuestion
 from portal.web.access import allows, current_actor, request_time
-from portal.web.flashes import flash_people_told
+from portal.web.flashes import flash_people_notified
 from portal.web.forms.form import Form
 from portal.web.forms.invitees import InvitationForm
 
@@ -26,7 +26,7 @@ def invite_expert(assessment: Assessment, form: InvitationForm) -> ResponseRetur
             "excellence/assessments/invite_expert.html", assessment=assessment, closed=closed
         )
     service.invite_expert(assessment, form.invitee(), actor=current_actor(), now=request_time())
-    flash_people_told([form.invitee().email], _("The expert has a letter with the way in."))
+    flash_people_notified([form.invitee().email], _("The expert has a letter with the way in."))
     return redirect(url_for(".assessment", id=assessment.id))
 
 
@@ -55,7 +55,7 @@ def answer(question: ExpertQuestion, form: AnswerForm) -> ResponseReturnValue:
         question, text, version=version, actor=current_actor(), now=request_time()
     )
     if service.is_answered_by_letter(question.expert, now=request_time()):
-        flash_people_told([question.expert.person.email], _("Your answer is sent."))
+        flash_people_notified([question.expert.person.email], _("Your answer is sent."))
     else:
         flash(_("Saved. No letter is sent, because this expert has no access any more."), "warning")
     return redirect(url_for(".assessment", id=id))

@@ -250,13 +250,13 @@ def end_seat(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
         ask_who_follows(seat)
     for each in (seat, *continuations(seat)):
         close_seat(each, ENDED, actor=actor, now=now)
-    if actor.id != seat.person_id and not db.session.scalar(select(was_told_of_end(seat.id))):
+    if actor.id != seat.person_id and not db.session.scalar(select(was_notified_of_end(seat.id))):
         write = mails.seat_withdrawn_letter if is_ahead else mails.seat_ended_letter
         mail.queue_to_notified(write(seat))
     audit_seat(BodyAction.ENDED, seat, actor=actor, now=now)
 
 
-def was_told_of_end(seat_id: UUID | SQLColumnExpression[UUID]) -> Exists:
+def was_notified_of_end(seat_id: UUID | SQLColumnExpression[UUID]) -> Exists:
     """Return what is true of a seat whose holder had the letter that its term is over."""
     return exists().where(Reminder.subject_id == seat_id, Reminder.rule == TERM_OVER)
 
@@ -296,7 +296,7 @@ def notify_former_holders(*, now: datetime) -> None:
         (later.ends_at.is_(None)) | (later.ends_at > BodySeat.ends_at),
         later.ends_at.is_distinct_from(later.starts_at),  # not taken back before it began
     )
-    was_notified = was_told_of_end(BodySeat.id)
+    was_notified = was_notified_of_end(BodySeat.id)
     over = (BodySeat.ends_at <= now, BodySeat.ends_at > now - IS_NEWS, Body.dissolved_on.is_(None))
     began = BodySeat.created_at < BodySeat.ends_at, BodySeat.starts_at < BodySeat.ends_at
     was_held = (BodySeat.reason.in_(("", HANDED_ON)), *began)

@@ -12,7 +12,7 @@ from portal.governance.bodies.service import applications as service
 from portal.governance.bodies.workflow import SEAT_REQUEST
 from portal.models import Body, BodySeat, SeatRequest
 from portal.web.access import allows, current_actor, request_time
-from portal.web.flashes import flash_people_told
+from portal.web.flashes import flash_people_notified
 
 
 @bp.route("/boards/<slug>/join", methods=["GET", "POST"])
@@ -37,7 +37,7 @@ def accept_request(request: SeatRequest) -> ResponseReturnValue:
     """Give somebody the seat that they asked for."""
     seat = service.accept_request(request, actor=current_actor(), now=request_time())
     text = _("%(name)s has a seat, and gets a letter about it.", name=seat.person.name)
-    flash_people_told([seat.person.email], text)
+    flash_people_notified([seat.person.email], text)
     return redirect(url_for(".body", slug=request.body.slug))
 
 

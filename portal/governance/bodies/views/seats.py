@@ -15,7 +15,7 @@ from portal.governance.bodies.service.successions import require_still_member
 from portal.models import Body, BodySeat
 from portal.platform.language import translate_sentence
 from portal.web.access import allows, current_actor, request_time
-from portal.web.flashes import flash_people_told, warn_if_unconfirmed
+from portal.web.flashes import flash_people_notified, warn_if_unconfirmed
 
 
 @bp.route("/boards/<slug>/appoint", methods=["GET", "POST"])
@@ -78,7 +78,7 @@ def flash_new(seat: BodySeat, *, handed_on: bool = False) -> None:
         flash(said, "good")
     else:
         said = _("%(name)s has a seat, and gets a letter about it.", name=name)
-        flash_people_told([seat.person.email], said)
+        flash_people_notified([seat.person.email], said)
     for given_up in service.describe_given_up(seat, handed_on=handed_on):
         flash(translate_sentence(given_up), "warning")
 

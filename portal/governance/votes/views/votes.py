@@ -15,7 +15,7 @@ from portal.governance.votes.service import deputies, votes as service
 from portal.models import Ballot, Person
 from portal.platform.auth.who import lacks_factor
 from portal.web.access import allows, current_actor, request_time
-from portal.web.flashes import flash_people_told
+from portal.web.flashes import flash_people_notified
 from portal.web.forms.form import Form
 
 
@@ -74,7 +74,7 @@ def flash_named(deputy: Person, ballot: Ballot) -> None:
         message = _(
             "Your deputy gets an e-mail. You can still vote yourself: whoever is first counts."
         )
-    flash_people_told([deputy.email], message)
+    flash_people_notified([deputy.email], message)
 
 
 @bp.post("/votes/<uuid:id>/organisations/<slug>/deputy/remove")

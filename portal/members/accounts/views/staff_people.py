@@ -14,7 +14,7 @@ from portal.members.blueprint import bp
 from portal.models import Person, StaffGrant, StaffRole
 from portal.platform import audit
 from portal.web.access import allows, current_actor, request_time, signed_in
-from portal.web.flashes import flash_people_told
+from portal.web.flashes import flash_people_notified
 from portal.web.forms.form import Form
 
 
@@ -46,7 +46,7 @@ def invite_staff(form: InviteStaffForm) -> ResponseReturnValue:
         form.invitee(), form.role.data, key=form.key.data, actor=actor, now=now
     )
     text = _("The role is given, and %(name)s gets an e-mail.", name=person.name)
-    flash_people_told([person.email], text)
+    flash_people_notified([person.email], text)
     return redirect(url_for(".staff_person", id=person.id))
 
 

@@ -6,7 +6,6 @@ from uuid import UUID
 
 from portal.core.wording import N_, Sentence
 from portal.models import (
-    BenefitYear,
     Exclusion,
     MembershipPeriod,
     RenewalOutcome,
@@ -54,13 +53,6 @@ def year_around(periods: Sequence[MembershipPeriod], day: date) -> Window:
 def calendar_year(day: date) -> Window:
     """Return the calendar year of a day."""
     return date(day.year, 1, 1), date(day.year + 1, 1, 1)
-
-
-def window(year: BenefitYear, periods: Sequence[MembershipPeriod], day: date) -> Window:
-    """Return the days over which the quantity of a benefit is counted, for one of them."""
-    if year is BenefitYear.CALENDAR:
-        return calendar_year(day)
-    return year_around(periods, day)
 
 
 def changes_on(

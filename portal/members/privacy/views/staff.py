@@ -86,7 +86,7 @@ def erasure_preview(row: PrivacyRequest) -> list[tuple[personal_data.DataCategor
     """Return what there was of somebody when it was counted, by what becomes of it."""
     order = list(personal_data.Erasure)
     known = ((personal_data.CATEGORIES.get(key), number) for key, number in row.preview.items())
-    there = [(holding, number) for holding, number in known if holding]
+    there = [(category, number) for category, number in known if category]
     return sorted(there, key=lambda each: order.index(each[0].on_erasure))
 
 
