@@ -1,7 +1,6 @@
-"""Whose a row was before a merge moved it, read from the audit for earlier merges."""
+"""Whose a membership or a role was before a merge, read from the audit for earlier merges."""
 
 from collections.abc import Iterator
-from uuid import UUID
 
 import sqlalchemy as sa
 from alembic import op
@@ -12,7 +11,6 @@ down_revision = "0127"
 branch_labels = None
 depends_on = None
 
-TABLES = ("membership", "affiliation", "application", "participation")
 MOMENT = sa.DateTime(timezone=True)
 merge = sa.table(
     "merge_record",
@@ -59,19 +57,14 @@ def earlier_holders(connection: sa.Connection) -> Iterator[dict[str, object]]:
     )
     for lost_id, number, at in connection.execute(done).all():
         ended_by_it = sa.select(role.c.id).where(role.c.reason == "merged", role.c.ends_at == at)
-        moved = sa.union(ended_by_it, *(select_moved(name, lost_id) for name in TABLES))
+        audited = sa.select(audit.c.subject_id).where(
+            audit.c.subject_type.in_(("membership", "affiliation")),
+            audit.c.organisation_id == lost_id,
+        )
         row = {"created_at": at, "version": 1, "organisation_id": lost_id, "to_on": at.date()}
-        for held_id in connection.scalars(moved).all():
+        for held_id in connection.scalars(audited.union(ended_by_it)).all():
             # Only a company that was taken over has kept its number.
             yield {**row, "id": uuid7(), "held_id": held_id, "is_takeover": number is not None}
-
-
-def select_moved(name: str, lost_id: UUID) -> sa.Select[UUID]:
-    table = sa.table(name, sa.column("id", sa.Uuid()), sa.column("organisation_id", sa.Uuid()))
-    audited = sa.select(audit.c.subject_id).where(
-        audit.c.subject_type == name, audit.c.organisation_id == lost_id
-    )
-    return sa.select(table.c.id).where(table.c.id.in_(audited), table.c.organisation_id != lost_id)
 
 
 def downgrade() -> None:

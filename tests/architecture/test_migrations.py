@@ -393,12 +393,11 @@ def take_over(session, now):
         factories.Affiliation(organisation=kept, starts_at=now, ends_at=now, reason=reason)
         for reason in ("", "merged", "")
     )
-    moved, stayed = (factories.Participation(organisation=each) for each in (kept, lost))
-    for row in (membership, membership, earlier, moved, stayed):
+    for row in (membership, membership, earlier):
         subject = {"subject_type": row.__tablename__, "subject_id": row.id}
         named = {"action": "any", "actor_name": "", "details": {}, "organisation_id": lost.id}
         session.add(AuditEvent(at=now, **subject, **named))
-    return {(row.id, lost.id, now.date()) for row in (membership, earlier, last, moved)}
+    return {(row.id, lost.id, now.date()) for row in (membership, earlier, last)}
 
 
 def values(app: Flask, query: str) -> set[str]:

@@ -1,10 +1,12 @@
 """What is over reads as before once companies or accounts are merged."""
 
 import csv
+from datetime import UTC, date, datetime
 
 import pytest
 
 from portal.aid import notices
+from portal.excellence.assessments.queries.results import results_by_year
 from portal.extensions import db
 from portal.models import AidEntry
 from tests.factories.base import days
@@ -61,7 +63,7 @@ def test_who_sat_for_a_company_was_there_and_counts_in_corrected_minutes(
     browser.send("governance.send_minutes", id=meeting.id, expect=302)
 
 
-@pytest.mark.parametrize(("buyers", "boughts"), [(5, 1), (1, 5)])
+@pytest.mark.parametrize(("buyers", "boughts"), [(5, 1), (1, 5), (0, 5), (5, 0)])
 def test_corrected_minutes_give_each_member_the_votes_that_it_had(
     app, session, make, browser, buyers, boughts
 ):
@@ -77,8 +79,9 @@ def test_corrected_minutes_give_each_member_the_votes_that_it_had(
     merge_organisations(app, session, make, *both)
     browser.send("governance.reopen_minutes", id=meeting.id)
     browser.press("governance.meeting", "Send the minutes", id=meeting.id)
-    there = browser.get("governance.minutes", id=meeting.id).aside.get_text(" ").split()
-    assert f"Bought ({boughts}), Buyer ({buyers})" in " ".join(there)
+    text = " ".join(browser.get("governance.minutes", id=meeting.id).main.get_text(" ").split())
+    assert f"Bought ({boughts}), Buyer ({buyers})" in text
+    assert f"{bool(buyers) + bool(boughts)} of " in text
 
 
 @pytest.mark.parametrize("is_takeover", [True, False])
@@ -106,8 +109,9 @@ def test_an_application_has_the_number_of_who_applied(app, session, make, browse
     assert rows == [["Bought", BOUGHT["number"]]]
 
 
-def test_the_list_for_invoices_of_a_past_event_stays(app, session, make, browser, read_file):
-    event, both = make.Event(past=True), buyer_and_bought(make)
+@pytest.mark.parametrize("other", [BOUGHT, {}], ids=["takeover", "duplicate"])
+def test_the_list_for_invoices_of_a_past_event_stays(app, session, make, browser, read_file, other):
+    event, both = make.Event(past=True), (make.Organisation(**BUYER), make.Organisation(**other))
     ticket = make.ticket(event, 10)
     for company, reference in zip(both, ("PO-1", ""), strict=True):
         registration = make.Registration(
@@ -120,3 +124,22 @@ def test_the_list_for_invoices_of_a_past_event_stays(app, session, make, browser
     before = read_file(wanted, "events.export_delegates", slug=event.slug)
     assert "registrations_over" in merge_organisations(app, session, make, *both)
     assert read_file(wanted, "events.export_delegates", slug=event.slug) == before
+
+
+def test_the_labels_results_of_earlier_years_count_both(app, session, make, at):
+    at(datetime(2026, 3, 2, 9, tzinfo=UTC))
+    both, first, last = buyer_and_bought(make), date(2025, 2, 1), date(2025, 8, 31)
+    may = datetime(2025, 5, 5, tzinfo=UTC)
+    ticket = make.ticket(make.Event(starts_at=may, ends_at=may.replace(day=6), past=True), 9)
+    for each in both:
+        membership = make.Membership(organisation=each)
+        make.MembershipPeriod(membership=membership, from_on=first, to_on=date(2027, 1, 1))
+        cohort = make.Cohort(state="completed", starts_on=first, ends_on=last)
+        days_there = {"joined_on": first, "left_on": last}
+        make.Participation(cohort=cohort, organisation=each, state="graduated", **days_there)
+        make.delegate(ticket, organisation=each)
+    merge_organisations(app, session, make, *both)
+    with app.test_request_context():
+        rows = dict(results_by_year(date(2026, 3, 2))["rows"])
+    counted = [rows[key] for key in ("members", "programmes", "companies_at_fairs")]
+    assert counted == [[2, 1], [2, 0], [2, 0]]

@@ -5,14 +5,14 @@ from datetime import datetime
 from enum import StrEnum
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, and_, delete, exists, false, or_, select, true, update
+from sqlalchemy import ColumnElement, Select, and_, delete, exists, or_, select, true, update
 from sqlalchemy.orm import aliased
 
 from portal.core import clock
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.members.merges import cohorts, consultations, reference_rules, roles, votes
+from portal.members.merges import cohorts, consultations, history, reference_rules, roles, votes
 from portal.members.merges.mails import organisations_merged
 from portal.members.merges.memberships import lasts_until, latest_memberships, unite_memberships
 from portal.members.organisations.service import identity_proposals, successions
@@ -21,7 +21,6 @@ from portal.models import (
     ACTIVE_STATES,
     LIVE_STATES,
     Actor,
-    Affiliation,
     AidHistory,
     Application,
     ApplicationState,
@@ -31,13 +30,11 @@ from portal.models import (
     Delegate,
     Event,
     FigureRequest,
-    FormerHolder,
     InitiativeContract,
     InitiativePartner,
     Invitation,
     InvitationState,
     LinkState,
-    Membership,
     MembershipApplication,
     NumberKind,
     Organisation,
@@ -154,7 +151,7 @@ def absorb_duplicate(
     consultations.drop_unsent(survivor, duplicate, now=now)
     votes.lapse_second_votes(survivor, duplicate, now=now)
     drop_shorter_extensions(survivor, duplicate)
-    record_former_holder(survivor, duplicate, now=now)
+    history.record_former_holder(survivor, duplicate, now=now)
     move_rows(survivor, duplicate)
     unite_links(survivor)
     cohorts.carry_agreements(survivor, duplicate)
@@ -224,20 +221,6 @@ def unite_links(survivor: Organisation) -> None:
             db.session.delete(link)
 
 
-def record_former_holder(survivor: Organisation, duplicate: Organisation, *, now: datetime) -> None:
-    """Keep whose the rows were that move, where the past is read from them."""
-    stay, is_takeover = rows_that_stay(survivor), have_own_numbers(survivor, duplicate)
-    holder = {"organisation_id": duplicate.id, "to_on": today(now=now), "created_at": now}
-    for model in (Membership, Affiliation, Application, Participation):
-        moving = select(model.id).where(
-            model.organisation_id == duplicate.id, ~stay.get(model.__tablename__, false())
-        )
-        db.session.add_all(
-            FormerHolder(held_id=id, is_takeover=is_takeover, **holder)
-            for id in db.session.scalars(moving).all()
-        )
-
-
 def move_rows(survivor: Organisation, duplicate: Organisation) -> None:
     """Move the duplicate's rows to the survivor, but for those that it has already."""
     lock_events(duplicate)
@@ -255,7 +238,8 @@ def move_rows(survivor: Organisation, duplicate: Organisation) -> None:
     db.session.execute(
         delete(ControlLink).where(ControlLink.parent_id.in_(both), ControlLink.child_id.in_(both))
     )
-    reference_rules.apply_rules(survivor, duplicate, stay=rows_that_stay(survivor) | at_full_events)
+    stay = history.with_what_is_over(rows_that_stay(survivor) | at_full_events, survivor, duplicate)
+    reference_rules.apply_rules(survivor, duplicate, stay=stay)
     for event, outcome in events.items():
         if outcome is Outcome.ONE:
             unite_registrations(event, survivor)

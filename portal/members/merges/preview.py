@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 from sqlalchemy import Select, func, select
 
@@ -12,6 +12,7 @@ from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
 from portal.members.merges import interests, loose_ends
 from portal.members.merges.cohorts import select_ending_waits, select_not_begun
+from portal.members.merges.history import with_what_is_over
 from portal.members.merges.memberships import (
     membership_ending,
     other_membership,
@@ -41,7 +42,7 @@ from portal.models import (
     Person,
     StaffGrant,
 )
-from portal.models.members.merges import have_own_numbers
+from portal.models.members.merges import Mergeable, have_own_numbers
 from portal.platform import language, mail
 from portal.platform.cluster import today
 
@@ -66,13 +67,12 @@ def preview_merge(survivor: T, duplicate: T, *, now: datetime) -> dict[str, obje
     }
 
 
-def count_moving(
-    survivor: Person | Organisation, duplicate: Person | Organisation
-) -> dict[str, int]:
+def count_moving(survivor: Mergeable, duplicate: Mergeable) -> dict[str, int]:
     """Count the rows that point to the duplicate, but for those that stay with it."""
     if isinstance(survivor, Person):
         return count_references(duplicate, but=interests.rows_that_stay(survivor))
-    return count_references(duplicate, but=rows_that_stay(survivor))
+    stay = with_what_is_over(rows_that_stay(survivor), survivor, cast(Organisation, duplicate))
+    return count_references(duplicate, but=stay)
 
 
 def count_rows(rows: Select[object]) -> int:
@@ -130,7 +130,7 @@ def clashes_of_organisations(
     if reopens_aid_history(survivor, duplicate):
         yield {"what": "aid_unknown"}
     if have_own_numbers(survivor, duplicate):
-        yield {"what": "number_stays", "number": duplicate.number}
+        yield from ({"what": "past_stays"}, {"what": "number_stays", "number": duplicate.number})
     elif duplicate.number and not survivor.number:
         yield {"what": "number_moves", "number": duplicate.number}
 
@@ -220,8 +220,7 @@ CLASH_TEXTS: Mapping[str, str] = {
                              " all of their people."),
     "registrations_beside": N_("“%(event)s”: both are registered. The one that is kept has two"
                                " registrations then, since invoices carry different references."),
-    "registrations_over": N_("“%(event)s” is over. The one that is kept has the registrations of"
-                             " both, as they were."),
+    "registrations_over": N_("“%(event)s” is over. Its registrations stay as they were."),
     "registrations_personal": N_("“%(event)s”: both are registered. The one that is kept has all"
                                  " their registrations then, each with its own note."),
     "registrations_stay": N_("“%(event)s”: together the two have more people than one organisation"
@@ -244,6 +243,8 @@ CLASH_TEXTS: Mapping[str, str] = {
                       " counts for the one that is kept, which is granted nothing until it is"
                       " confirmed."),
     "number_moves": N_("The number %(number)s goes along: the one that is kept has none."),
+    "past_stays": N_("The one that goes keeps its past: applications and places in cohorts that"
+                     " have ended, past events, and its figures. It is asked for no more."),
     "number_stays": N_("The number %(number)s stays with the row that goes, so that nobody"
                        " registers it again."),
     "membership_ends_later": N_("Both have a membership, and one of them has not begun. The"

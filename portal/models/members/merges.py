@@ -8,12 +8,15 @@ from uuid import UUID
 
 from sqlalchemy import (
     CheckConstraint,
+    ColumnElement,
     ForeignKey,
     Index,
     ScalarSelect,
     Select,
     SQLColumnExpression,
+    case,
     false,
+    func,
     select,
     text,
 )
@@ -130,7 +133,7 @@ class MergeRecord(Row):
 
 
 class FormerHolder(Row):
-    """The organisation that had a membership, role, application or place before a merge moved it.
+    """The organisation that had a membership or a role before a merge moved it.
 
     `to_on` is the day of the merge: the first on which it was the other's. `is_takeover` says that
     the two were different companies, and not one that was entered twice.
@@ -154,9 +157,20 @@ def former_holder(
     return first.correlate_except(FormerHolder).scalar_subquery()
 
 
-def company_taken_over(held_id: SQLColumnExpression[UUID | None]) -> ScalarSelect[UUID]:
-    """Select the company from which a row came by a takeover; NULL where it is its holder's own."""
-    return former_holder(held_id, FormerHolder.is_takeover)
+def taken_over_after(day: date) -> ColumnElement[bool]:
+    """Return what is true of a former holder that was still a company of its own on a day."""
+    return FormerHolder.is_takeover & (FormerHolder.to_on > day)
+
+
+def was_taken_over() -> ColumnElement[bool]:
+    """Return what is true of an organisation that another took over: it has kept its number."""
+    return Organisation.merged_into_id.is_not(None) & Organisation.number.is_not(None)
+
+
+def counted_as() -> ColumnElement[UUID]:
+    """Return the company that an organisation's past counts for: a duplicate's for the one kept."""
+    kept_id = func.coalesce(Organisation.merged_into_id, Organisation.id)
+    return case((was_taken_over(), Organisation.id), else_=kept_id)
 
 
 def have_own_numbers(survivor: Organisation, duplicate: Organisation) -> bool:

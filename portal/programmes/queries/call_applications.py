@@ -29,7 +29,6 @@ from portal.models import (
     ResultRow,
     Section,
 )
-from portal.models.members.merges import company_taken_over
 from portal.platform.names import are_called
 from portal.platform.paging import Order, PageOfRows, make_mark, page, select_count
 
@@ -190,12 +189,11 @@ def applications_for_file(
     sent = and_(
         ApplicationRevision.application_id == Application.id, ApplicationRevision.number == newest
     )
-    applicant_id = func.coalesce(company_taken_over(Application.id), Application.organisation_id)
     order = filters.order
     columns = (order.column, order.key)
     rows = (
         select_applications(call, filters, actor=actor)
-        .join(Organisation, Organisation.id == applicant_id)
+        .join(Application.organisation)
         .outerjoin(ApplicationRevision, sent)
         .outerjoin(ApplicationDecision, is_pending_decision(actor))
         .with_only_columns(

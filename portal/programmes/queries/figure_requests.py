@@ -36,7 +36,6 @@ from portal.models import (
     PlannedFigure,
     ResultRow,
 )
-from portal.models.members.merges import company_taken_over
 from portal.models.programmes.cohorts import never_began
 from portal.models.programmes.words import TURNED_DOWN
 from portal.platform import cluster, tokens
@@ -44,7 +43,7 @@ from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
 from portal.platform.organisations import is_affiliated, people_of, people_who_bind
 from portal.programmes.audit_actions import FigureAction
-from portal.programmes.queries.portfolio_scope import is_forgotten, is_withdrawn, place_of_request
+from portal.programmes.queries.portfolio_scope import is_forgotten, is_withdrawn
 from portal.programmes.rules import figure_times as times
 from portal.programmes.rules.figure_times import FigureTime, ParticipationPeriod
 
@@ -266,8 +265,7 @@ def was_reached_since(organisation_id: UUID, day: date, *, noted_at: datetime) -
 def predates_merge() -> ColumnElement[bool]:
     """Return what is true of an answer that may be about a company which was merged in since.
 
-    So may what staff enter later on a request that was made to that company, and any answer for
-    the place of one that was taken over.
+    So may what staff enter later on a request that was made to that company.
     """
     merged_since = exists().where(
         MergeRecord.kept_organisation_id == FigureRequest.organisation_id,
@@ -280,8 +278,7 @@ def predates_merge() -> ColumnElement[bool]:
         AuditEvent.organisation_id != FigureRequest.organisation_id,
     )
     is_entered = FigureRequest.accepted_at.is_not_distinct_from(FigureRequest.answered_at)
-    was_taken_over = company_taken_over(place_of_request()).is_not(None)
-    return merged_since | (is_entered & was_to_another) | was_taken_over
+    return merged_since | (is_entered & was_to_another)
 
 
 def is_of_merged_company(beside: FigureRequest) -> ColumnElement[bool]:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import literal, or_, select
+from sqlalchemy import or_, select
 
 from portal.core.errors import require_found
 from portal.extensions import db
@@ -23,7 +23,6 @@ from portal.models import (
     Participation,
     ResultRow,
 )
-from portal.models.members.merges import company_taken_over
 from portal.models.programmes.cohorts import first_day_in_cohort
 from portal.programmes.queries.figure_requests import (
     is_of,
@@ -33,7 +32,6 @@ from portal.programmes.queries.figure_requests import (
 )
 from portal.programmes.queries.portfolio_scope import (
     current_value,
-    is_from,
     is_second_place,
     valid_or_null,
 )
@@ -196,10 +194,8 @@ def last_before(
 def reported_values(request: FigureRequest) -> Sequence[ReportedValue]:
     """Return what a company told until about the day of a request, in order of time.
 
-    What was looked up while it was silent is not valid as its own word. A company that was taken
-    over and its buyer each have their own.
+    What was looked up while it was silent is not valid as its own word.
     """
-    place_id = request.participation_id or request.application_id
     was_reached = FigureRequest.fate.is_distinct_from(CompanyFate.UNREACHABLE)
     has_answered = FigureRequest.answered_at.is_not(None) & was_reached
     is_own = (FigureValue.source != FigureSource.REGISTER) | has_answered
@@ -216,7 +212,6 @@ def reported_values(request: FigureRequest) -> Sequence[ReportedValue]:
         .outerjoin(Participation.cohort)
         .where(
             FigureRequest.organisation_id == request.organisation_id,
-            is_from(company_taken_over(literal(place_id))),
             FigureRequest.id != request.id,
             FigureRequest.as_of <= request.as_of + ANSWER_WITHIN,
             or_(Participation.id == request.participation_id, ~is_second_place()),

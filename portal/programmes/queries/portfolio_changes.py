@@ -46,23 +46,22 @@ from portal.models import (
     FigureSource,
     FigureTotal,
     FigureValue,
+    Organisation,
     Participation,
     requested_figure,
 )
-from portal.models.members.merges import company_taken_over
+from portal.models.members.merges import was_taken_over
 from portal.models.programmes.cohorts import first_day_in_cohort
 from portal.programmes.queries.figure_requests import UNANSWERED
 from portal.programmes.queries.portfolio_scope import (
     Scope,
     current_value,
-    is_from,
     is_of_applicant,
     is_of_participant,
     is_participation_in,
     is_withdrawn,
     select_applications,
     select_participations,
-    tells_of_buyer,
     valid_hundredths,
 )
 from portal.programmes.rules.portfolio import FigureAnswer, StartAndNow
@@ -75,28 +74,22 @@ ANSWERED_FIRST = FigureRequest.answered_at.is_(None)
 
 
 def select_companies(scope: Scope, *, actor: Actor) -> Subquery:
-    """Select each company once with its number of `cohorts`, and those `turned_down`.
-
-    One that was taken over stays a company of its own here: its buyer's id, with its `former_id`.
-    """
-    former_id = company_taken_over(Participation.id).label("former_id")
+    """Select each company once with its number of `cohorts`, and those `turned_down`."""
     participants = (
         Participation.visible_to(actor)
         .where(is_participation_in(scope))
         .with_only_columns(
-            Participation.organisation_id, former_id, false().label("turned_down"),
+            Participation.organisation_id, false().label("turned_down"),
             func.count().label("cohorts"),
         )
-        .group_by(Participation.organisation_id, former_id)
+        .group_by(Participation.organisation_id)
     )  # fmt: skip
     requests = FigureRequest.visible_to(actor).where(FigureRequest.application_id == Application.id)
     took_part = select_participations(scope).with_only_columns(Participation.organisation_id)
     applicants = (
         select_applications(scope)
         .where(requests.exists(), Application.organisation_id.not_in(took_part))
-        .with_only_columns(
-            Application.organisation_id, company_taken_over(Application.id), true(), literal(0)
-        )
+        .with_only_columns(Application.organisation_id, true(), literal(0))
         .distinct()
     )
     return union_all(participants, applicants).subquery("company")
@@ -106,9 +99,7 @@ def select_requests(scope: Scope, company: FromClause) -> Select[UUID]:
     """Select the requests to the company of the enclosing statement."""
     in_scope = case((company.c.turned_down, is_of_applicant(scope)), else_=is_of_participant(scope))
     own = FigureRequest.organisation_id == company.c.organisation_id
-    requests = select(FigureRequest.id).where(
-        own, in_scope, is_from(company.c.former_id), ~is_withdrawn()
-    )
+    requests = select(FigureRequest.id).where(own, in_scope, ~is_withdrawn())
     return requests.correlate_except(FigureRequest)
 
 
@@ -170,9 +161,7 @@ def select_comparable_requests(scope: Scope, company: FromClause, *, until: date
     company has started in another cohort, only the requests of that one after its start count. One
     that it left by its first day asks nothing more, and takes nothing over.
     """
-    requests = select_requests(scope, company).where(
-        FigureRequest.as_of <= until, ~tells_of_buyer()
-    )
+    requests = select_requests(scope, company).where(FigureRequest.as_of <= until)
     if isinstance(scope, Cohort):
         return requests
     places = select_participations(scope).where(~came_to_nothing(scope, until=until))
@@ -182,7 +171,6 @@ def select_comparable_requests(scope: Scope, company: FromClause, *, until: date
         .join(Participation.cohort)
         .where(
             Participation.organisation_id == FigureRequest.organisation_id,
-            is_from(company_taken_over(Participation.id)),
             Participation.id.in_(places.correlate_except(Participation)),
             or_(Participation.left_on.is_(None), Participation.left_on > began),
             tuple_(began, Participation.id) < tuple_(FigureRequest.as_of, own),
@@ -277,17 +265,23 @@ def read_answer(columns: Sequence[Any], *, since_start: int = 0) -> FigureAnswer
 def count_company_states(
     scope: Scope, *, today: date, actor: Actor
 ) -> Mapping[bool, Counter[CompanyFate | None]]:
-    """Count companies by the last state that is known or due, by whether they were turned down."""
+    """Count companies by the last state that is known or due, by whether they were turned down.
+
+    One that another has taken over was sold, unless it had closed.
+    """
     company = select_companies(scope, actor=actor)
     has_state = or_(FigureRequest.asks_fate, FigureRequest.fate.is_not(None))
     requests = select_requests(scope, company).where(is_due(today), has_state)
+    columns = company.c.turned_down, Last.fate, was_taken_over().label("taken_over")
     counts = (
-        select(company.c.turned_down, Last.fate, func.count())
+        select(*columns, func.count())
         .select_from(company)
         .join(Last, Last.id == newest_request(requests))
-        .group_by(company.c.turned_down, Last.fate)
+        .join(Organisation, Organisation.id == company.c.organisation_id)
+        .group_by(*columns)
     )
     states: dict[bool, Counter[CompanyFate | None]] = {False: Counter(), True: Counter()}
-    for turned_down, state, number in db.session.execute(counts):
-        states[turned_down][state] = number
+    for turned_down, state, taken_over, number in db.session.execute(counts):
+        is_sold = taken_over and state is not CompanyFate.CLOSED
+        states[turned_down][CompanyFate.SOLD if is_sold else state] += number
     return states

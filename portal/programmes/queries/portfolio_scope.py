@@ -10,7 +10,7 @@ from sqlalchemy import (
     SQLColumnExpression,
     and_,
     case,
-    func,
+    exists,
     or_,
     select,
 )
@@ -26,53 +26,34 @@ from portal.models import (
     FigureRequestState,
     FigureSource,
     FigureValue,
-    FormerHolder,
     Organisation,
     Participation,
     Programme,
 )
-from portal.models.members.merges import company_taken_over, former_holder
 from portal.models.programmes.cohorts import never_began
-from portal.programmes.rules.figure_times import OVER
 
 Scope = Cohort | Programme
-Merged, Kept, KeptRequest = aliased(Organisation), aliased(Participation), aliased(FigureRequest)
+Merged, Kept = aliased(Organisation), aliased(Participation)
+KeptRequest, MovedRequest = aliased(FigureRequest), aliased(FigureRequest)
 
 
 def is_second_place() -> ColumnElement[bool]:
     """Return what is true of a merged company's place where the kept one told figures itself.
 
-    Its requests moved to the kept one, and would be read as a part of that one's series.
+    Its requests moved to the kept one, and would be read as a part of that one's series. Those of
+    a company that was taken over did not.
     """
+    has_moved = exists().where(
+        MovedRequest.participation_id == Participation.id, MovedRequest.organisation_id != Merged.id
+    )
     kept_answers = (
         select(KeptRequest.id)
         .join_from(Merged, Kept, Kept.organisation_id == Merged.merged_into_id)
         .join(KeptRequest, KeptRequest.participation_id == Kept.id)
-        .where(Merged.id == Participation.organisation_id)
+        .where(Merged.id == Participation.organisation_id, has_moved.correlate_except(MovedRequest))
         .where(Kept.cohort_id == Participation.cohort_id, KeptRequest.answered_at.is_not(None))
     )
     return kept_answers.correlate(Participation).exists()
-
-
-def place_of_request() -> ColumnElement[UUID | None]:
-    """Return the participation or the application that a request belongs to."""
-    return func.coalesce(FigureRequest.participation_id, FigureRequest.application_id)
-
-
-def is_from(company_id: SQLColumnExpression[UUID | None]) -> ColumnElement[bool]:
-    """Return what is true of requests whose place came from a company that was taken over.
-
-    With NULL it is true of those of their organisation's own places.
-    """
-    return company_taken_over(place_of_request()).is_not_distinct_from(company_id)
-
-
-def tells_of_buyer() -> ColumnElement[bool]:
-    """Return what is true of a request about a day after a takeover, unless it tells of the end."""
-    holder = former_holder(
-        place_of_request(), FormerHolder.is_takeover & (FormerHolder.to_on <= FigureRequest.as_of)
-    )
-    return holder.is_not(None) & (FigureRequest.fate.is_(None) | FigureRequest.fate.not_in(OVER))
 
 
 def is_participation_in(scope: Scope) -> ColumnElement[bool]:

@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict, replace
 from uuid import UUID
 
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from portal.extensions import db
 from portal.models import (
@@ -17,6 +17,7 @@ from portal.models import (
     FigureUnit,
     Organisation,
     Programme,
+    ResultRow,
     StaffRole,
 )
 from portal.platform.language import in_both
@@ -28,8 +29,8 @@ from portal.programmes.queries.portfolio_changes import (
 )
 from portal.programmes.queries.portfolio_scope import is_of_participant
 from portal.programmes.queries.report_sections import ReportPeriod
-from portal.programmes.rules.funder_reports import ReportNumber, ReportSection
-from portal.programmes.rules.portfolio import FigureChange, StartAndNow, compare_start_and_now
+from portal.programmes.rules.funder_reports import ReportNumber, ReportSection, joint_shares
+from portal.programmes.rules.portfolio import FigureChange, compare_start_and_now
 
 #: The worker reads with the rights of the programme staff who ordered the report.
 TEAM = Actor(id=PORTAL.id, name="", staff=frozenset({StaffRole.PROGRAMMES}))
@@ -40,12 +41,15 @@ def figures(programme: Programme, period: ReportPeriod) -> ReportSection:
     """Return each figure from the start to now, over the companies that answered both times."""
     companies, requested = participants(programme), requested_figures(programme)
     changes = changes_by_company(programme, requested, period)
+    buyers = {
+        str(row.id): str(row.merged_into_id) for row in companies.values() if row.merged_into_id
+    }
     numbers, rows, records = [], [], []
     for figure in requested:
         own = changes[figure.key]
         counted = {id: own[id] for id in companies if id in own and own[id].counted}
         number = report_number(figure, counted, companies=len(own), among=requested)
-        numbers.append(number)
+        numbers.append(with_buyers(number, buyers))
         rows += [
             (companies[id].display_name, number.name, start_of(each), each.now / 100)
             for id, each in counted.items()
@@ -89,10 +93,19 @@ def report_number(
     )
 
 
-def participants(programme: Programme) -> Mapping[UUID, Row[UUID, str, UUID | None]]:
+def with_buyers(number: ReportNumber, buyers: Mapping[str, str]) -> ReportNumber:
+    """Give a buyer the shares of those it took over: it knows them, so they hide nobody from it."""
+    who = joint_shares(number.who, buyers)
+    going_on = {buyers.get(id, id) for id in number.who if id not in number.closed}
+    asked = number.asked - (len(number.who) - len(who))
+    return replace(number, who=who, asked=asked, closed=[id for id in who if id not in going_on])
+
+
+def participants(programme: Programme) -> Mapping[UUID, ResultRow]:
     """Return the companies in the order of their first requests, with their last participation."""
     statement = (
-        select(Organisation.id, Organisation.display_name, FigureRequest.participation_id)
+        select(Organisation.id, Organisation.display_name, Organisation.merged_into_id)
+        .add_columns(FigureRequest.participation_id)
         .join(FigureRequest.organisation)
         .where(is_of_participant(programme))
         .order_by(FigureRequest.as_of, FigureRequest.id)
@@ -103,28 +116,17 @@ def participants(programme: Programme) -> Mapping[UUID, Row[UUID, str, UUID | No
 def changes_by_company(
     programme: Programme, requested: Sequence[Figure], period: ReportPeriod
 ) -> Mapping[str, Mapping[UUID, FigureChange]]:
-    """Compare the start with the last day of a report, by key of the figure and company.
-
-    A company brings its own figures and those of the companies that it took over, as one.
-    """
+    """Compare the start with the last day of a report, by key of the figure and company."""
+    by_key = {figure.key: figure for figure in requested}
     statement = select_starts_and_nows(
         programme, requested, today=period.today, until=period.to_on, actor=TEAM
     )
     rows = db.session.execute(statement.add_columns(First.organisation_id))
-    answers: dict[str, dict[UUID, list[StartAndNow]]] = defaultdict(lambda: defaultdict(list))
+    changes: dict[str, dict[UUID, FigureChange]] = defaultdict(dict)
     for key, turned_down, *columns, company in rows:
         if not turned_down:
-            answers[key][company].append(start_and_now(columns))
-    return {
-        figure.key: {id: change_of(figure, own) for id, own in answers[figure.key].items()}
-        for figure in requested
-    }
-
-
-def change_of(figure: Figure, answers: Sequence[StartAndNow]) -> FigureChange:
-    """Compare what one company brings to a figure; of several per cents it brings the average."""
-    change = compare_start_and_now(answers, figure.total, is_share=figure.is_share)
-    if not figure.is_share or change.counted < 2:
-        return change
-    before, now = (round((each or 0) / change.counted) for each in (change.before, change.now))
-    return replace(change, before=before, now=now)
+            figure, answers = by_key[key], [start_and_now(columns)]
+            changes[key][company] = compare_start_and_now(
+                answers, figure.total, is_share=figure.is_share
+            )
+    return changes

@@ -12,7 +12,7 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import ColumnElement, and_, case, exists, func, literal, or_, select
 from sqlalchemy.orm import aliased
 
-from portal.aid.queries.ledger import join_organisation
+from portal.aid.queries.ledger import join_organisation, of_recipient
 from portal.core.vocabulary import Word
 from portal.extensions import db
 from portal.models import (
@@ -39,6 +39,7 @@ from portal.models import (
     ResultRow,
     SessionState,
 )
+from portal.models.members.merges import counted_as
 from portal.models.programmes.cohorts import first_day_in_cohort, has_begun
 from portal.platform import language
 from portal.platform.exchange_rates import KRONER
@@ -162,9 +163,9 @@ def companies(programme: Programme, period: ReportPeriod) -> ReportSection:
 def is_ending(place: ResultRow, participations: Rows) -> bool:
     """Tell whether the end of a place is its company's.
 
-    One that stayed with a merged company is only if it was completed and the kept one has none.
+    One that stayed with a duplicate is only if it was completed and the kept one has none.
     """
-    if place.merged_into_id is None:
+    if place.company_id == place.organisation_id:
         return True
     in_cohort = {row.organisation_id for row in participations if row.cohort_id == place.cohort_id}
     return place.state not in LEFT and place.merged_into_id not in in_cohort
@@ -172,26 +173,25 @@ def is_ending(place: ResultRow, participations: Rows) -> bool:
 
 def count_endings(over: Rows) -> Sequence[ReportNumber]:
     """Count the companies whose places ended; only the total is public, not how they ended."""
-    endings = [(str(row.merged_into_id or row.organisation_id), row.state) for row in over]
-    ended = {company: 1 for company, _state in endings}
-    numbers = [
+    ended = ReportNumber(
+        key="companies.ended", value=count_companies(over), who=companies_by_holder(over),
+        hides_zeros=True, always_hides_zeros=True,
+    )  # fmt: skip
+    by_state = {state.value: [row for row in over if row.state is state] for state in ENDINGS}
+    parts = (
         ReportNumber(
-            key="companies.ended",
-            value=len(ended),
-            who=ended,
-            hides_zeros=True,
-            always_hides_zeros=True,
+            key=f"companies.{state}", value=count_companies(rows), public=False,
+            who=companies_by_holder(rows), part_of=ended.key,
         )
-    ]
-    for state in ENDINGS:
-        who = {company: 1 for company, ending in endings if ending is state}
-        numbers.append(
-            ReportNumber(
-                key=f"companies.{state.value}", value=len(who), public=False, who=who,
-                part_of="companies.ended",
-            )
-        )  # fmt: skip
-    return numbers
+        for state, rows in by_state.items()
+    )  # fmt: skip
+    return [ended, *parts]
+
+
+def companies_by_holder(places: Rows) -> dict[str, int]:
+    """Count the companies of some places under the one that each is a part of now."""
+    holders = {row.company_id: str(row.merged_into_id or row.organisation_id) for row in places}
+    return dict(Counter(holders.values()))
 
 
 def cohort_places(programme: Programme, period: ReportPeriod) -> Rows:
@@ -204,7 +204,7 @@ def cohort_places(programme: Programme, period: ReportPeriod) -> Rows:
             Participation.id, Participation.organisation_id, Organisation.display_name,
             Organisation.number, Cohort.name_en, Cohort.name_nb, first_day.label("joined_on"),
             Participation.left_on, Participation.state, Organisation.merged_into_id,
-            Participation.cohort_id,
+            Participation.cohort_id, counted_as().label("company_id"),
         )
         .join(Participation.organisation)
         .join(Participation.cohort)
@@ -221,7 +221,7 @@ def cohort_places(programme: Programme, period: ReportPeriod) -> Rows:
 
 def count_companies(places: Rows) -> int:
     """Count companies: one may have a place in several cohorts, or two in one after a merge."""
-    return len({row.merged_into_id or row.organisation_id for row in places})
+    return len({row.company_id for row in places})
 
 
 def hours(programme: Programme, period: ReportPeriod) -> ReportSection:
@@ -341,8 +341,9 @@ def aid(programme: Programme, period: ReportPeriod) -> ReportSection:
     """Return the aid that companies were given with their places, less what was taken back."""
     lines = (
         select(
-            Organisation.id, Organisation.slug, Organisation.display_name, Organisation.number,
-            AidEntry.granted_on, AidEntry.kind, AidEntry.cents, AidEntry.amount, AidEntry.currency,
+            Organisation.id, Organisation.slug, of_recipient("display_name"),
+            of_recipient("number"), AidEntry.granted_on, AidEntry.kind, AidEntry.cents,
+            AidEntry.amount, AidEntry.currency,
             AidEntry.purpose, AidEntry.purpose_nb, AidScheme.name_en, AidScheme.name_nb,
         )
         .join(AidEntry.scheme)
@@ -351,9 +352,9 @@ def aid(programme: Programme, period: ReportPeriod) -> ReportSection:
         .order_by(Organisation.name_key, AidEntry.granted_on, AidEntry.id)
     )  # fmt: skip
     entries = db.session.execute(join_organisation(lines)).all()
-    cents_by_company: Counter[UUID] = Counter()
+    cents_by_company: Counter[tuple[UUID, str | None]] = Counter()
     for row in entries:
-        cents_by_company[row.id] += row.cents
+        cents_by_company[row.id, row.number] += row.cents
     numbers = [
         ReportNumber(
             key="aid.companies", value=sum(cents > 0 for cents in cents_by_company.values())

@@ -157,11 +157,15 @@ def add_shares(one: Shares, other: Shares) -> Shares:
 def follow_merges(disclosed: Mapping[str, list[Shares]], merged: Mapping[str, str]) -> None:
     """File what was disclosed under the companies that were kept, or each would count as two."""
     for totals in disclosed.values():
-        for place, shares in enumerate(totals):
-            parts = defaultdict(list)
-            for id, share in shares.items():
-                parts[merged.get(id, id)].append(share)
-            totals[place] = {id: joint_share(each) for id, each in parts.items()}
+        totals[:] = [joint_shares(shares, merged) for shares in totals]
+
+
+def joint_shares(shares: Shares, merged: Mapping[str, str]) -> Shares:
+    """Return what each company brought to a number, with those that were merged into it."""
+    parts = defaultdict(list)
+    for id, share in shares.items():
+        parts[merged.get(id, id)].append(share)
+    return {id: joint_share(each) for id, each in parts.items()}
 
 
 def joint_share(shares: Sequence[Any]) -> object:

@@ -2,12 +2,13 @@
 
 from collections.abc import Sequence
 from datetime import datetime
+from uuid import UUID
 
 from sqlalchemy import select
 
 from portal.core.errors import NotAllowed
 from portal.extensions import db
-from portal.models import Actor, Application, Call
+from portal.models import PORTAL, Actor, Application, Call
 from portal.platform import audit
 from portal.platform.audit import AuditContext
 from portal.platform.locks import lock
@@ -51,6 +52,13 @@ def withdraw_consent(application: Application, *, actor: Actor, now: datetime) -
             application.remove_contact()
         stop_asking(application, actor=actor, now=now)
         audit_consent(ApplicationAction.FIGURES_TAKEN_BACK, application, actor=actor, now=now)
+
+
+def end_consents_of_duplicate(organisation_id: UUID, *, now: datetime) -> None:
+    """Withdraw the consents that stayed with a merged company: nobody is left who could."""
+    theirs = Application.open_to_figures().filter_by(organisation_id=organisation_id)
+    for application in db.session.scalars(theirs.order_by(Application.id)).all():
+        withdraw_consent(application, actor=PORTAL, now=now)
 
 
 def audit_consent(

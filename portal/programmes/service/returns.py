@@ -32,7 +32,7 @@ from portal.programmes.service.cohorts import end_waits
 from portal.programmes.workflow import APPLICATION
 
 NOT_GONE = Sentence(N_("This company has not left the cohort."))
-MERGED = Sentence(N_("This company has become a part of another, which is in this cohort or was."))
+MERGED = Sentence(N_("This company has become a part of another."))
 
 
 def why_not_readmitted(participation: Participation) -> Sentence | None:

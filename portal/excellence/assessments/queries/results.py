@@ -7,6 +7,7 @@ from uuid import UUID
 
 from sqlalchemy import (
     ColumnElement,
+    ScalarSelect,
     SQLColumnExpression,
     and_,
     case,
@@ -37,11 +38,12 @@ from portal.models import (
     InitiativeContract,
     InitiativePartner,
     InitiativeState,
-    Organisation,
+    Membership,
     Participation,
     Registration,
     members_on,
 )
+from portal.models.members.merges import counted_as, former_holder, taken_over_after
 from portal.models.programmes.cohorts import first_day_in_cohort, has_begun
 from portal.platform import cluster
 
@@ -92,10 +94,9 @@ def select_results(spans: Sequence[Span], today: date) -> Any:
         and_(HelpRequest.state == HelpState.DELIVERED, in_year(HelpRequest.delivered_on, span))
         for span in spans
     ]
-    # What both had at one fair, or in one cohort, stays with an organisation that is merged away.
-    company = func.coalesce(Organisation.merged_into_id, Organisation.id)
+    company = counted_as()
     return union_all(
-        select_yearly_counts("members", Organisation.id, [is_member(day) for day in days]),
+        select(literal("members"), *(count_members(day) for day in days)),
         select_yearly_counts("programmes", company, began)
         .join_from(Participation, Participation.organisation)
         .join(Participation.cohort)
@@ -120,9 +121,11 @@ def select_yearly_counts(
     return select(literal(key), *numbers)
 
 
-def is_member(day: date) -> ColumnElement[bool]:
-    """Return the condition for an organisation that is a member on a day, its days of grace too."""
-    return Organisation.id.in_(members_on(day, day - cluster.grace()))
+def count_members(day: date) -> ScalarSelect[int]:
+    """Count the members of a day, those in their days of grace and those taken over since too."""
+    former_id = former_holder(Membership.id, taken_over_after(day))
+    number = func.count(distinct(func.coalesce(former_id, Membership.organisation_id)))
+    return members_on(day, day - cluster.grace()).with_only_columns(number).scalar_subquery()
 
 
 def is_under_way(span: Span) -> ColumnElement[bool]:

@@ -36,7 +36,7 @@ from portal.models import (
     ResultRow,
 )
 from portal.models.members.addresses import is_reachable
-from portal.models.members.merges import former_holder
+from portal.models.members.merges import former_holder, taken_over_after, was_taken_over
 from portal.platform import language
 from portal.platform.names import are_called
 from portal.platform.paging import Order, PageOfRows, page
@@ -236,7 +236,7 @@ def votes_on(item: AgendaItem, *, now: datetime) -> ItemVotes:
 
 def select_votes_there(meeting: BodyMeeting) -> Select[int]:
     """Select how many members were there that have a vote."""
-    voting = select_voting_members(day_of(meeting)).where(Membership.organisation_id == MEMBER_ID)
+    voting = select_own_votes(day_of(meeting))
     has_vote = voting.with_only_columns(Membership.id).group_by(None).exists()
     return (
         select(func.count())
@@ -296,18 +296,22 @@ def select_approved_members(meeting: BodyMeeting) -> AnySelect:
 
 
 def votes_of_member(meeting: BodyMeeting) -> ColumnElement[int]:
-    """Return how many votes an organisation has on the day of a meeting.
+    """Return how many votes an organisation has on the day of a meeting."""
+    voting = select_own_votes(day_of(meeting))
+    own = voting.with_only_columns(voting.selected_columns.weight)
+    return func.coalesce(own.scalar_subquery(), 0)
+
+
+def select_own_votes(day: date) -> Select[UUID, int]:
+    """Select the votes of the enclosing statement's organisation on a day.
 
     After a takeover the buyer has both memberships, and each counts for who had it then.
     """
-    day = day_of(meeting)
-    voting = select_voting_members(day)
-    votes = voting.with_only_columns(voting.selected_columns.weight).where(
-        Membership.organisation_id == MEMBER_ID
-    )
-    former = former_holder(Membership.id, FormerHolder.is_takeover & (FormerHolder.to_on > day))
-    own = votes.where(func.coalesce(former, Membership.organisation_id) == Organisation.id)
-    return func.coalesce(own.scalar_subquery(), votes.scalar_subquery(), 0)
+    as_itself = FormerHolder.organisation_id == Organisation.id
+    bought = select(FormerHolder.organisation_id).where(as_itself, taken_over_after(day)).limit(1)
+    own_id = case((was_taken_over(), bought.correlate(Organisation).scalar_subquery()))
+    was_own = former_holder(Membership.id, taken_over_after(day)).is_not_distinct_from(own_id)
+    return select_voting_members(day).where(Membership.organisation_id == MEMBER_ID, was_own)
 
 
 def quorum_of(meeting: BodyMeeting, there: int) -> Quorum:

@@ -57,10 +57,12 @@ def clear_figure_lines(keys: Sequence[UUID]) -> None:
 
 
 def record_ids(organisation_ids: Sequence[UUID]) -> set[str]:
-    """Return what reports know companies by: their ids, also before a merge, and their places."""
+    """Return what reports know companies by: ids, before and after a merge, and their places."""
     merged = select(Organisation.id).where(Organisation.merged_into_id.in_(organisation_ids))
     places = select(Participation.id).where(Participation.organisation_id.in_(organisation_ids))
-    return {str(id) for id in (*organisation_ids, *db.session.scalars(merged.union(places)))}
+    buyers = select(Organisation.merged_into_id).where(Organisation.id.in_(organisation_ids))
+    others = db.session.scalars(merged.union(places, buyers))
+    return {str(id) for id in (*organisation_ids, *others) if id}
 
 
 def without_lines(section: Mapping[str, Any], ids: Collection[str]) -> Mapping[str, object]:

@@ -7,9 +7,12 @@ from sqlalchemy import select
 
 from portal.models import FigureRequest
 from portal.programmes import jobs
-from tests.feature.governance.merges import buyer_and_bought, merge_organisations
+from tests.feature.governance.merges import BOUGHT, BUYER, buyer_and_bought, merge_organisations
 from tests.feature.programmes.figures.request_steps import newest_link
-from tests.feature.programmes.report_data import made
+from tests.feature.programmes.figures.test_portfolio import cells
+from tests.feature.programmes.report_data import made, make_year
+from tests.feature.programmes.test_cohorts_after_merges import follow_links
+from tests.feature.programmes.test_funder_copies import hand_over, workbook_of
 
 pytestmark = pytest.mark.both_databases
 
@@ -113,19 +116,6 @@ def test_sums_add_up_and_per_cents_are_averaged(
     assert reported() == expected
 
 
-@pytest.mark.parametrize(
-    ("told", "fate", "expected"), [(400, None, (2, 3)), (None, "sold", (0, 0))]
-)
-def test_what_the_buyer_tells_of_itself_is_no_growth_of_the_bought(
-    make, graduate, tell, take_over, reported, told, fate, expected
-):
-    buyer, bought = buyer_and_bought(make)
-    place = graduate(bought, 2025, 2, 3)
-    take_over(buyer, bought)
-    tell(place, "afterwards", date(2026, 8, 31), told, months=12, fate=fate)
-    assert reported() == expected
-
-
 @pytest.fixture
 def ask_on(app, session, at):
     def ask(*day):
@@ -149,13 +139,123 @@ def test_the_buyer_is_offered_its_own_last_figure(
     assert page.select_one("[name=figure_employees]")["value"] == "40"
 
 
-def test_that_the_bought_was_sold_stops_no_letter_to_its_buyer(
-    session, make, graduate, tell, take_over, ask_on
+def test_the_bought_is_asked_no_more_and_counts_as_sold(
+    browser, session, make, tell, graduate, take_over, ask_on
 ):
     buyer, bought = buyer_and_bought(make)
-    own, place = graduate(buyer, 2024, 39, 40), graduate(bought, 2025, 2, 3)
+    graduate(buyer, 2024, 39, 40)
+    place = graduate(bought, 2025, 2, 3)
+    owed = make.FigureRequest(participation=place, moment="during", as_of=date(2025, 5, 1))
+    tell(place, "during", date(2025, 6, 1), 3, fate="trading")
     take_over(buyer, bought)
-    tell(place, "afterwards", date(2026, 8, 31), None, months=12, fate="sold")
     ask_on(2026, 9, 1)
-    asked = select(FigureRequest).filter_by(participation_id=own.id, moment="afterwards")
-    assert [(row.state, row.fate) for row in session.scalars(asked)] == [("open", None)]
+    asked = select(FigureRequest.organisation_id).filter_by(state="open")
+    assert (owed.state, session.scalars(asked).all()) == ("waived", [buyer.id])
+    browser.sign_in(make.staff("programmes"))
+    page = browser.get("programmes.cohort_figures", id=place.cohort_id)
+    assert "In business 0 Sold or merged 1" in " ".join(page.main.get_text(" ").split())
+
+
+def test_a_running_place_goes_on_with_the_figures_of_the_buyer_alone(
+    browser, make, programme, figure, tell, take_over, reported
+):
+    buyer, bought = buyer_and_bought(make)
+    first, last = date(2025, 2, 1), date(2026, 8, 31)
+    cohort = make.Cohort(programme=programme, state="running", starts_on=first, ends_on=last)
+    place = make.Participation(cohort=cohort, organisation=bought, state="active", joined_on=first)
+    tell(place, "start", first, 2)
+    owed = make.FigureRequest(participation=place, moment="during", as_of=date(2025, 11, 1))
+    take_over(buyer, bought)
+    assert (place.organisation, owed.organisation, owed.state) == (buyer, buyer, "open")
+    tell(place, "during", date(2026, 2, 1), 400), tell(place, "end", last, 410)
+    assert reported() == (400, 410)
+    browser.sign_in(make.colleague(buyer, "administrator"))
+    follow_links(browser, "programmes.participation", id=place.id)
+
+
+@pytest.mark.parametrize(("buyers", "expected"), [(None, (41, 44)), (30, (31, 44))])
+def test_two_of_one_cohort_each_keep_their_figures(
+    make, graduate, tell, take_over, reported, buyers, expected
+):
+    buyer, bought = buyer_and_bought(make)
+    graduate(bought, 2023, 1, 2), graduate(buyer, 2025, 40, 41)
+    shared = graduate(bought, 2024, 2, 3)
+    days = {"joined_on": shared.joined_on, "left_on": shared.left_on}
+    own = make.Participation(cohort=shared.cohort, organisation=buyer, state="graduated", **days)
+    if buyers:
+        tell(own, "start", own.joined_on, buyers)
+    take_over(buyer, bought)
+    assert reported() == expected
+
+
+def test_the_sums_of_one_time_and_the_file_keep_both(browser, make, programme, graduate, take_over):
+    buyer, bought = buyer_and_bought(make)
+    graduate(bought, 2024, 2, 3), graduate(buyer, 2025, 40, 41)
+    take_over(buyer, bought)
+    browser.sign_in(make.staff("programmes"))
+    page = browser.get("programmes.programme_figures", id=programme.id, at="end-0")
+    assert cells(page, "At the end") == ["Employees", "44", "22", "2 of 2"]
+    browser.get("programmes.export_programme_figures", id=programme.id, kind="csv")
+    assert browser.response.text.count(bought.number) == 2
+
+
+def test_who_was_turned_down_stays_in_the_comparison_and_is_asked_no_more(
+    browser, make, programme, tell, graduate, take_over
+):
+    buyer, bought = buyer_and_bought(make)
+    call = make.Call(closed=True, cohort=graduate(buyer, 2023, 40, 41).cohort)
+    refused = make.Application(call=call, organisation=bought, sent=True, state="unsuccessful")
+    refused.figures_agreed_at = refused.submitted_at
+    for year, number in ((2024, 5), (2025, 6)):
+        tell(
+            None, "afterwards", date(year, 1, 15), number, application=refused, organisation=bought
+        )
+    take_over(buyer, bought)
+    browser.sign_in(make.staff("programmes"))
+    page = browser.get("programmes.programme_figures", id=programme.id)
+    assert cells(page, "From the start to now")[2:] == ["1 of 1 company: 5 → 6 jobs"]
+    assert refused.figures_agreed_at is None
+
+
+def test_a_takeover_corrects_no_report_that_was_right(
+    app, session, browser, make, at, programme, graduate, take_over
+):
+    at(datetime(2025, 10, 10, tzinfo=UTC))
+    browser.sign_in(make.staff("programmes"))
+    buyer, bought = buyer_and_bought(make)
+    graduate(bought, 2024, 2, 3), graduate(buyer, 2025, 40, 41)
+    first = made(app, browser, session, programme, from_on="2024-01-01", to_on="2025-09-30")
+    hand_over(browser, first)
+    take_over(buyer, bought)
+    browser.sign_in(make.staff("programmes"))
+    second = made(app, browser, session, programme, from_on="2025-10-01", to_on="2025-10-31")
+    assert second.content["changes"] == second.content["changed_lists"] == []
+
+
+@pytest.mark.parametrize(("others", "is_told"), [(1, False), (2, True)])
+def test_the_two_are_one_of_the_three_that_the_funders_total_needs(
+    app, session, browser, make, programme, graduate, take_over, others, is_told
+):
+    buyer, bought = buyer_and_bought(make)
+    graduate(bought, 2024, 2, 3), graduate(buyer, 2025, 700, 1000)
+    for _each in range(others):
+        graduate(make.Organisation(), 2025, 5, 7)
+    take_over(buyer, bought)
+    browser.sign_in(make.staff("programmes"))
+    report = made(app, browser, session, programme, from_on="2024-01-01", to_on="2025-10-31")
+    told = [cell for rows in workbook_of(browser, report).values() for row in rows for cell in row]
+    assert (1003 + 7 * others in told) is is_told
+
+
+def test_the_funders_lists_name_who_took_part_and_got_the_aid(
+    app, session, browser, make, at, programme
+):
+    at(datetime(2026, 1, 10, tzinfo=UTC))
+    browser.sign_in(make.staff("programmes"))
+    bought = make_year(make, programme)[3][0].organisation  # left in June
+    for name, value in BOUGHT.items():
+        setattr(bought, name, value)
+    merge_organisations(app, session, make, make.Organisation(**BUYER), bought)
+    sheets = workbook_of(browser, made(app, browser, session, programme))
+    for name in ("Companies", "Aid to companies"):
+        assert {row[1] for row in sheets[name][1:]} - {None} == {BOUGHT["number"]}
