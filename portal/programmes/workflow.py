@@ -257,7 +257,7 @@ FIGURES: Workflow[FigureRequest, Actor] = Workflow(
     Move(name="accept", label=N_("Accept the figures"), sources=(Q.ANSWERED,), target=Q.ACCEPTED,
          may=policy.checks_figures),
     Move(name="return", label=N_("Ask back"), sources=(Q.ANSWERED, Q.ACCEPTED), target=Q.RETURNED,
-         may=policy.checks_figures, unless=figure_rules.without_consent),
+         may=policy.checks_figures, unless=figure_rules.nobody_to_ask),
     Move(name="enter", label=N_("Enter figures"), target=Q.ACCEPTED, may=policy.checks_figures,
          sources=(Q.OPEN, Q.ANSWERED, Q.RETURNED, Q.ACCEPTED, Q.WAIVED)),
     Move(name="waive", label=N_("Not needed"), sources=(Q.OPEN, Q.RETURNED), target=Q.WAIVED,

@@ -92,7 +92,14 @@ def select_companies(scope: Scope, *, actor: Actor) -> Subquery:
         .with_only_columns(Application.organisation_id, true(), literal(0))
         .distinct()
     )
-    return union_all(participants, applicants).subquery("company")
+    # One that was taken over keeps what it told on a place that went to its buyer.
+    told = FigureRequest.visible_to(actor).where(FigureRequest.organisation_id == Organisation.id)
+    bought = select(Organisation.id, false(), literal(1)).where(
+        was_taken_over(),
+        Organisation.id.not_in(took_part),
+        told.where(is_of_participant(scope)).exists(),
+    )
+    return union_all(participants, applicants, bought).subquery("company")
 
 
 def select_requests(scope: Scope, company: FromClause) -> Select[UUID]:

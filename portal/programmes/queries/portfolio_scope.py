@@ -10,7 +10,6 @@ from sqlalchemy import (
     SQLColumnExpression,
     and_,
     case,
-    exists,
     or_,
     select,
 )
@@ -43,14 +42,13 @@ def is_second_place() -> ColumnElement[bool]:
     Its requests moved to the kept one, and would be read as a part of that one's series. Those of
     a company that was taken over did not.
     """
-    has_moved = exists().where(
-        MovedRequest.participation_id == Participation.id, MovedRequest.organisation_id != Merged.id
-    )
     kept_answers = (
         select(KeptRequest.id)
-        .join_from(Merged, Kept, Kept.organisation_id == Merged.merged_into_id)
+        .join_from(Merged, MovedRequest, MovedRequest.organisation_id != Merged.id)
+        .join(Kept, Kept.organisation_id == MovedRequest.organisation_id)
         .join(KeptRequest, KeptRequest.participation_id == Kept.id)
-        .where(Merged.id == Participation.organisation_id, has_moved.correlate_except(MovedRequest))
+        .where(Merged.id == Participation.organisation_id, Merged.merged_into_id.is_not(None))
+        .where(MovedRequest.participation_id == Participation.id)
         .where(Kept.cohort_id == Participation.cohort_id, KeptRequest.answered_at.is_not(None))
     )
     return kept_answers.correlate(Participation).exists()

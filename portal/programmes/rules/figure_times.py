@@ -32,6 +32,7 @@ SILENT_AFTER = timedelta(days=7)
 #: After this a company is not asked any more.
 OVER = frozenset({CompanyFate.SOLD, CompanyFate.CLOSED})
 FIGURES_ARE_IN = Sentence(N_("These figures are in already."))
+TAKEN_OVER = Sentence(N_("This company has become a part of another."))
 NOT_AGREED = Sentence(N_("This applicant does not agree to be asked."))
 
 
@@ -176,15 +177,17 @@ def not_reportable(request: FigureRequest, *, now: datetime) -> Sentence | None:
     return FIGURES_ARE_IN if is_final and is_answered(request) else None
 
 
-def without_consent(request: FigureRequest, *, now: datetime) -> Sentence | None:
-    """Say that an applicant does not agree to be asked any more, if it does not."""
+def nobody_to_ask(request: FigureRequest, *, now: datetime) -> Sentence | None:
+    """Say that a company was taken over, or that an applicant does not agree to be asked."""
+    if request.organisation.merged_into_id:
+        return TAKEN_OVER
     application = request.application
     return NOT_AGREED if application and application.figures_agreed_at is None else None
 
 
 def not_to_be_asked(request: FigureRequest, *, now: datetime) -> Sentence | None:
     """Say why a company cannot be asked again: its figures are in, or it did not agree to it."""
-    if reason := without_consent(request, now=now):
+    if reason := nobody_to_ask(request, now=now):
         return reason
     accepted = request.state is FigureRequestState.ACCEPTED
     has_figures = accepted and request.fate is not CompanyFate.UNREACHABLE

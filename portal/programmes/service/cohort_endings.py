@@ -186,6 +186,11 @@ def end_places_of_duplicate(organisation_id: UUID, *, now: datetime) -> None:
             participation.save_reason(MERGED)
         for request in queries.lock_owed_figures(participation):
             figure_requests.waive_request(request, actor=PORTAL, now=now)
+    asked_back = select(FigureRequest).filter_by(
+        organisation_id=organisation_id, state=FigureRequestState.RETURNED
+    )
+    for request in db.session.scalars(asked_back).all():  # on a place that went to its buyer
+        figure_requests.waive_request(request, actor=PORTAL, now=now)
 
 
 def close_figure_requests(
@@ -403,8 +408,8 @@ def reinstate_application(
     now: datetime,
 ) -> None:
     """Let an application go on as it was; who had an offer or waited for one is assessed again."""
-    if application.cleared_at is not None:
-        return  # nothing is left to send or assess
+    if application.cleared_at is not None or application.organisation.merged_into_id:
+        return  # nothing is left to send or assess, or nobody who applies
     if live_application(application.call, application.organisation_id):
         return  # two applicants were merged since
     was_promised = event.before in {state.value for state in queries.PROMISED}

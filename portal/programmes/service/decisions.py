@@ -22,6 +22,7 @@ from portal.platform.approvals import still_counts
 from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.locks import lock
+from portal.platform.organisations import MERGED
 from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
@@ -349,7 +350,9 @@ def apply_decision(decision: ApplicationDecision, *, actor: Actor, now: datetime
 
 
 def why_no_second_look(application: Application) -> Sentence | None:
-    """Say that an application led to a place, if it did: nobody is offered a second one."""
+    """Say that an applicant is gone, or that it got a place: nobody is offered a second one."""
+    if application.organisation.merged_into_id:
+        return MERGED
     place = earlier_place(application)
     return LED_TO_PLACE if place and place.application_id == application.id else None
 

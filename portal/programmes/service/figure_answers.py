@@ -32,7 +32,7 @@ from portal.programmes.queries.figure_sheets import next_amount
 from portal.programmes.queries.owed_figures import is_owed
 from portal.programmes.queries.portfolio import waits_for
 from portal.programmes.queries.portfolio_scope import is_in_scope
-from portal.programmes.rules.figure_times import OVER, SILENT_AFTER, STILL_ASKED, without_consent
+from portal.programmes.rules.figure_times import OVER, SILENT_AFTER, STILL_ASKED, nobody_to_ask
 from portal.programmes.service.figure_requests import (
     add_figures_of_end,
     ask_again,
@@ -296,7 +296,7 @@ def ask_elsewhere(request: FigureRequest, *, now: datetime) -> None:
     )
     for each in db.session.scalars(others.with_for_update()):
         each.fate = None
-        if each.as_of > today(now=now) - STILL_ASKED and not without_consent(each, now=now):
+        if each.as_of > today(now=now) - STILL_ASKED and not nobody_to_ask(each, now=now):
             ask_again(each, actor=PORTAL, now=now)
 
 

@@ -230,7 +230,7 @@ def look_up(request: FigureRequest, *, now: datetime) -> None:
     That it is closed is the answer to its newest request alone: earlier it was in business.
     """
     lock(request)
-    if times.without_consent(request, now=now):
+    if times.nobody_to_ask(request, now=now):
         return
     is_unreachable = request.fate is CompanyFate.UNREACHABLE
     if not is_unreachable and not times.is_silent(request, today=today(now=now)):

@@ -5,7 +5,7 @@ import pytest
 from portal.core.errors import Refused
 from portal.models import PersonState
 from tests.factories.base import days
-from tests.feature.governance.merges import merge_organisations
+from tests.feature.governance.merges import buyer_and_bought, merge_organisations
 from tests.feature.programmes.records import adds_up
 
 pytestmark = pytest.mark.both_databases
@@ -177,3 +177,18 @@ def test_a_merge_warns_of_keeping_the_place_that_never_began(
         browser.fill("programmes.end_participation", REASON, id=other.id)
     preview = merge(*((began, other) if kept_began else (other, began)))
     assert preview.get("kept_not_begun") == (None if kept_began else 1)
+
+
+def test_the_application_of_a_company_that_was_taken_over_stays_ended(
+    app, session, browser, make, team, colleague, cohort
+):
+    buyer, bought = buyer_and_bought(make)
+    application = make.Application(call=make.Call(cohort=cohort), organisation=bought, sent=True)
+    browser.sign_in(team)
+    browser.fill("programmes.end_cohort", REASON, id=cohort.id, move="cancel")
+    merge_organisations(app, session, make, buyer, bought)
+    browser.sign_in(colleague)
+    browser.fill("programmes.reopen_cohort", REASON, id=cohort.id)
+    page = browser.send("programmes.assess_again", REASON, id=application.id, expect=409)
+    assert "has become a part of another" in page.main.text
+    assert application.state == "unsuccessful"

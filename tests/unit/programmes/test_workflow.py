@@ -300,6 +300,7 @@ def a_thing(state, **more):
     call = Thing(**OPEN_CALL, state=CallState.PUBLISHED)
     application = Thing(organisation_id=OURS, call=call)
     usual = OPEN_CALL | {
+        "organisation": Thing(merged_into_id=None),
         "organisation_id": OURS,
         "application": application,
         "call": call,

@@ -60,8 +60,11 @@ def record_ids(organisation_ids: Sequence[UUID]) -> set[str]:
     """Return what reports know companies by: ids, before and after a merge, and their places."""
     merged = select(Organisation.id).where(Organisation.merged_into_id.in_(organisation_ids))
     places = select(Participation.id).where(Participation.organisation_id.in_(organisation_ids))
+    asked = select(FigureRequest.participation_id).where(
+        FigureRequest.organisation_id.in_(organisation_ids)
+    )
     buyers = select(Organisation.merged_into_id).where(Organisation.id.in_(organisation_ids))
-    others = db.session.scalars(merged.union(places, buyers))
+    others = db.session.scalars(merged.union(places, asked, buyers))
     return {str(id) for id in (*organisation_ids, *others) if id}
 
 

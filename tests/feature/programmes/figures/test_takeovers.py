@@ -5,7 +5,10 @@ from datetime import UTC, date, datetime
 import pytest
 from sqlalchemy import select
 
+from portal.core import clock
+from portal.members.privacy.retention.programme_results import remove_figures
 from portal.models import FigureRequest
+from portal.platform.database import transaction
 from portal.programmes import jobs
 from tests.feature.governance.merges import BOUGHT, BUYER, buyer_and_bought, merge_organisations
 from tests.feature.programmes.figures.request_steps import newest_link
@@ -38,6 +41,7 @@ def tell(make, figure):
         )  # fmt: skip
         if number is not None:
             make.FigureValue(request=request, figure=figure, hundredths=number * 100)
+        return request
 
     return answer
 
@@ -156,19 +160,19 @@ def test_the_bought_is_asked_no_more_and_counts_as_sold(
     assert "In business 0 Sold or merged 1" in " ".join(page.main.get_text(" ").split())
 
 
-def test_a_running_place_goes_on_with_the_figures_of_the_buyer_alone(
+def test_a_running_place_goes_on_with_a_series_of_the_buyers_own(
     browser, make, programme, figure, tell, take_over, reported
 ):
     buyer, bought = buyer_and_bought(make)
     first, last = date(2025, 2, 1), date(2026, 8, 31)
     cohort = make.Cohort(programme=programme, state="running", starts_on=first, ends_on=last)
     place = make.Participation(cohort=cohort, organisation=bought, state="active", joined_on=first)
-    tell(place, "start", first, 2)
+    tell(place, "start", first, 2), tell(place, "during", date(2025, 8, 1), 9)
     owed = make.FigureRequest(participation=place, moment="during", as_of=date(2025, 11, 1))
     take_over(buyer, bought)
     assert (place.organisation, owed.organisation, owed.state) == (buyer, buyer, "open")
     tell(place, "during", date(2026, 2, 1), 400), tell(place, "end", last, 410)
-    assert reported() == (400, 410)
+    assert reported() == (2 + 400, 9 + 410)
     browser.sign_in(make.colleague(buyer, "administrator"))
     follow_links(browser, "programmes.participation", id=place.id)
 
@@ -259,3 +263,55 @@ def test_the_funders_lists_name_who_took_part_and_got_the_aid(
     sheets = workbook_of(browser, made(app, browser, session, programme))
     for name in ("Companies", "Aid to companies"):
         assert {row[1] for row in sheets[name][1:]} - {None} == {BOUGHT["number"]}
+
+
+@pytest.fixture
+def running(make, programme):
+    """Return a buyer, and the place of a company that it is going to take over."""
+    buyer, bought = buyer_and_bought(make)
+    first, last = date(2025, 2, 1), date(2026, 8, 31)
+    cohort = make.Cohort(programme=programme, state="running", starts_on=first, ends_on=last)
+    place = make.Participation(cohort=cohort, organisation=bought, state="active", joined_on=first)
+    return buyer, place
+
+
+def test_the_bought_gets_no_question_and_owes_no_reply(browser, make, running, tell, take_over):
+    buyer, place = running
+    start, later = (
+        tell(place, "start", place.joined_on, 2),
+        tell(place, "during", date(2025, 8, 1), 9),
+    )
+    later.state = "returned"
+    take_over(buyer, place.organisation)
+    browser.sign_in(make.staff("programmes"))
+    browser.send("programmes.ask_back", {"question": "Two?"}, id=start.id, expect=409)
+    assert (start.state, later.state) == ("accepted", "waived")
+
+
+def test_its_figures_leave_the_reports_when_they_are_cleared(
+    app, session, browser, make, at, programme, running, tell, take_over
+):
+    buyer, place = running
+    told = tell(place, "start", place.joined_on, 2), tell(place, "during", date(2025, 8, 1), 9)
+    take_over(buyer, place.organisation)
+    browser.sign_in(make.staff("programmes"))
+    report = made(app, browser, session, programme, from_on="2025-01-01", to_on="2025-09-30")
+    ids = [each.id for each in told]
+    session.commit()
+    with app.app_context(), transaction():
+        remove_figures(ids, now=clock.now())
+    session.expire_all()
+    [section] = [each for each in report.content["sections"] if each["key"] == "figures"]
+    assert (section["rows"], section["numbers"][0]["who"]) == ([], {str(buyer.id): None})
+
+
+def test_a_duplicate_of_the_bought_stays_out_of_its_figures(
+    make, graduate, tell, take_over, reported
+):
+    buyer, bought = buyer_and_bought(make)
+    place = graduate(bought, 2025, 2, 3)
+    days = {"joined_on": place.joined_on, "left_on": place.left_on}
+    twice = make.Participation(cohort=place.cohort, state="graduated", **days)
+    tell(twice, "start", date(2025, 1, 31), 50)
+    take_over(bought, twice.organisation), take_over(buyer, bought)
+    assert reported() == (2, 3)
