@@ -42,14 +42,18 @@ def is_second_place() -> ColumnElement[bool]:
     Its requests moved to the kept one, and would be read as a part of that one's series. Those of
     a company that was taken over did not.
     """
+    # One request says who has them all; joined whole, PostgreSQL reads every request there is.
+    holder = select(MovedRequest.organisation_id).where(
+        MovedRequest.participation_id == Participation.id
+    )
+    holder_id = holder.limit(1).correlate(Participation).scalar_subquery()
     kept_answers = (
         select(KeptRequest.id)
-        .join_from(Merged, MovedRequest, MovedRequest.organisation_id != Merged.id)
-        .join(Kept, Kept.organisation_id == MovedRequest.organisation_id)
+        .join_from(Merged, Kept, Kept.organisation_id != Merged.id)
         .join(KeptRequest, KeptRequest.participation_id == Kept.id)
         .where(Merged.id == Participation.organisation_id, Merged.merged_into_id.is_not(None))
-        .where(MovedRequest.participation_id == Participation.id)
-        .where(Kept.cohort_id == Participation.cohort_id, KeptRequest.answered_at.is_not(None))
+        .where(Kept.organisation_id == holder_id, Kept.cohort_id == Participation.cohort_id)
+        .where(KeptRequest.answered_at.is_not(None))
     )
     return kept_answers.correlate(Participation).exists()
 
