@@ -23,6 +23,7 @@ from portal.models.members.merges import former_holder
 from portal.platform import language
 from portal.platform.paging import Order, PageOfRows, fetch_for_file, page
 
+Former = aliased(Organisation)
 NEWEST_ROLE = Order(Affiliation.starts_at, Affiliation.id, descending=True)
 NEWEST_GRANT = Order(StaffGrant.starts_at, StaffGrant.id, descending=True)
 
@@ -34,9 +35,8 @@ def end_of_day(day: date) -> datetime:
 
 def holder_name(held_id: SQLColumnExpression[UUID], was_theirs: ColumnElement[bool]) -> Label[str]:
     """Name who had a membership or role: the first former holder that fits, else today's."""
-    former = aliased(Organisation)
-    before_merge = select(former.display_name).where(
-        former.id == former_holder(held_id, was_theirs)
+    before_merge = select(Former.display_name).where(
+        Former.id == former_holder(held_id, was_theirs)
     )
     return func.coalesce(before_merge.scalar_subquery(), Organisation.display_name).label("holder")
 
