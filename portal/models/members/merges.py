@@ -149,7 +149,7 @@ class FormerHolder(Row):
 
 
 def former_holder(
-    held_id: SQLColumnExpression[UUID | None], condition: SQLColumnExpression[bool]
+    held_id: SQLColumnExpression[UUID], condition: SQLColumnExpression[bool]
 ) -> ScalarSelect[UUID]:
     """Select the first former holder of a row of the enclosing statement that fits."""
     holders = select(FormerHolder.organisation_id).where(FormerHolder.held_id == held_id, condition)

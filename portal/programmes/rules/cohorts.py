@@ -26,6 +26,7 @@ MORE_TIME = timedelta(days=14)
 LEFT = LEFT_STATES
 #: How long before its day people are reminded of a milestone.
 MILESTONE_NEAR = timedelta(days=7)
+MERGED = Sentence(N_("This company has become a part of another."))
 
 
 def without_signature(participation: Participation, *, now: datetime) -> Sentence | None:

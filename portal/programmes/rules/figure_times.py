@@ -15,6 +15,7 @@ from portal.models import (
     FigureRhythm,
     PlannedFigure,
 )
+from portal.programmes.rules.cohorts import MERGED
 
 ANSWERED = Sentence(N_("These figures are in already."))
 NOT_NEEDED = Sentence(N_("These figures are not needed any more. You need do nothing."))
@@ -32,7 +33,6 @@ SILENT_AFTER = timedelta(days=7)
 #: After this a company is not asked any more.
 OVER = frozenset({CompanyFate.SOLD, CompanyFate.CLOSED})
 FIGURES_ARE_IN = Sentence(N_("These figures are in already."))
-TAKEN_OVER = Sentence(N_("This company has become a part of another."))
 NOT_AGREED = Sentence(N_("This applicant does not agree to be asked."))
 
 
@@ -180,7 +180,7 @@ def not_reportable(request: FigureRequest, *, now: datetime) -> Sentence | None:
 def nobody_to_ask(request: FigureRequest, *, now: datetime) -> Sentence | None:
     """Say that a company was taken over, or that an applicant does not agree to be asked."""
     if request.organisation.merged_into_id:
-        return TAKEN_OVER
+        return MERGED
     application = request.application
     return NOT_AGREED if application and application.figures_agreed_at is None else None
 

@@ -23,7 +23,7 @@ from portal.programmes.queries import cohort_endings as queries
 from portal.programmes.queries.applications import live_application
 from portal.programmes.queries.cohorts import lock_waiting_applications
 from portal.programmes.queries.organisations import lock_organisation
-from portal.programmes.rules.cohorts import LEFT
+from portal.programmes.rules.cohorts import LEFT, MERGED
 from portal.programmes.rules.offers import COHORT_OVER, OVER, no_free_place
 from portal.programmes.service import mentorings, milestones, support
 from portal.programmes.service.cohort_endings import reinstate_milestone, reinstate_participation
@@ -32,7 +32,6 @@ from portal.programmes.service.cohorts import end_waits
 from portal.programmes.workflow import APPLICATION
 
 NOT_GONE = Sentence(N_("This company has not left the cohort."))
-MERGED = Sentence(N_("This company has become a part of another."))
 
 
 def why_not_readmitted(participation: Participation) -> Sentence | None:
