@@ -11,6 +11,8 @@ from portal.models import (
     Application,
     ApplicationState,
     Call,
+    CompanyFate,
+    FigureRequest,
     Offer,
     OfferState,
     Organisation,
@@ -65,6 +67,15 @@ def select_not_begun(survivor: Organisation, duplicate: Organisation) -> Select[
     """Select the cohorts in which both have a place, and the duplicate alone began."""
     began = select_places(duplicate).where(*has_begun())
     return select_places(survivor).where(~and_(*has_begun()), Participation.cohort_id.in_(began))
+
+
+def select_reported_ends(organisation: Organisation) -> Select[UUID]:
+    """Select the answers that say that a company has closed or was sold."""
+    return select(FigureRequest.id).where(
+        FigureRequest.organisation_id == organisation.id,
+        FigureRequest.answered_at.is_not(None),
+        FigureRequest.fate.in_((CompanyFate.CLOSED, CompanyFate.SOLD)),
+    )
 
 
 def carry_agreements(survivor: Organisation, duplicate: Organisation) -> None:

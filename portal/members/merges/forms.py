@@ -5,7 +5,8 @@ from typing import Self
 from uuid import UUID
 
 from flask_babel import gettext, lazy_gettext as _
-from wtforms import BooleanField, Field, SelectField
+from wtforms import Field, RadioField, SelectField
+from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, StopValidation
 
 from portal.core.addresses import email_address
@@ -19,6 +20,8 @@ from portal.platform.auth.who import current_actor
 from portal.platform.language import translate_sentence
 from portal.platform.organisations import why_ambiguous
 from portal.web.forms.form import BlankForm, Form
+
+TAKEOVER, NEW_NUMBER = "takeover", "new_number"
 
 
 class MergeForm(Form):
@@ -76,7 +79,15 @@ class MergeOrganisationForm(MergeForm):
     """Which row of an organisation is kept."""
 
     called = line_field(_("Find it by its name, its number or the address of its page"), most=200)
-    took_over = BooleanField(_("One of these companies has taken over the other"))
+    cause = RadioField(
+        _("What has happened?"),
+        choices=[
+            SelectChoice(TAKEOVER, _("One of these companies has taken over the other")),
+            SelectChoice(NEW_NUMBER, _("The same business goes on under a new number, as when a"
+                                       " sole proprietorship becomes a limited company")),
+        ],
+        validate_choice=False,  # only two registered companies need one: see `validate_cause`
+    )  # fmt: skip
     duplicate: Organisation
 
     @classmethod
@@ -97,16 +108,16 @@ class MergeOrganisationForm(MergeForm):
             raise StopValidation(translate_sentence(several))
         super().validate_called(field)
 
-    def validate_took_over(self, field: Field) -> None:
-        """Require the box where two registered companies would become one."""
-        if field.data or self.other.errors or self.called.errors:
+    def validate_cause(self, field: Field) -> None:
+        """Require a cause where two registered companies would become one."""
+        if field.data in {TAKEOVER, NEW_NUMBER} or self.other.errors or self.called.errors:
             return
         survivor = self.survivor()
         if survivor and have_own_numbers(survivor, self.duplicate):
             raise StopValidation(
                 gettext(
                     "%(lost)s and %(kept)s are two registered companies, each with a number of its"
-                    " own. Go on only if one has taken over the other.",
+                    " own. Go on only if one of these is true.",
                     lost=self.duplicate.display_name,
                     kept=survivor.display_name,
                 )
@@ -117,6 +128,10 @@ class MergeOrganisationForm(MergeForm):
         if self.other.data:
             return db.session.get(Organisation, UUID(self.other.data))
         return queries.organisation_called(self.called.data or "")
+
+    def is_same_business(self) -> bool:
+        """Tell whether the two are said to be one business under an old and a new number."""
+        return bool(self.cause.data == NEW_NUMBER)
 
 
 class KeepApartForm(BlankForm):

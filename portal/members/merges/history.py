@@ -40,10 +40,14 @@ def record_former_holder(survivor: Organisation, duplicate: Organisation, *, now
 
 
 def with_what_is_over(
-    stay: Mapping[str, ColumnElement[bool]], survivor: Organisation, duplicate: Organisation
+    stay: Mapping[str, ColumnElement[bool]],
+    survivor: Organisation,
+    duplicate: Organisation,
+    *,
+    same_business: bool = False,
 ) -> Mapping[str, ColumnElement[bool]]:
     """Add to the rows that stay, by table, those that a company keeps when it is taken over."""
-    if not have_own_numbers(survivor, duplicate):
+    if same_business or not have_own_numbers(survivor, duplicate):
         return stay
     over = rows_that_are_over(places_that_move(stay, duplicate))
     return {**stay, **{table: over[table] | stay.get(table, false()) for table in over}}

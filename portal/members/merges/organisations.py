@@ -124,18 +124,30 @@ def reopens_aid_history(survivor: Organisation, duplicate: Organisation) -> bool
     return only_survivor and have_own_numbers(survivor, duplicate)
 
 
-def merge(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now: datetime) -> None:
+def merge(
+    survivor: Organisation,
+    duplicate: Organisation,
+    *,
+    same_business: bool = False,
+    actor: Actor,
+    now: datetime,
+) -> None:
     """Merge the duplicate into the survivor. The caller checks rights."""
     readers = people_to_notify(duplicate.id, true(), now=now)
     mail.queue(*organisations_merged(survivor, duplicate, readers, now=now))
     with signals.around(signals.ROLES_CHANGING, duplicate.id, now=now):
-        absorb_duplicate(survivor, duplicate, actor=actor, now=now)
+        absorb_duplicate(survivor, duplicate, same_business=same_business, actor=actor, now=now)
         db.session.flush()
         db.session.expire_all()  # rows were moved by statements, and the watchers read them again
 
 
 def absorb_duplicate(
-    survivor: Organisation, duplicate: Organisation, *, actor: Actor, now: datetime
+    survivor: Organisation,
+    duplicate: Organisation,
+    *,
+    same_business: bool = False,
+    actor: Actor,
+    now: datetime,
 ) -> None:
     """End what the duplicate cannot keep, and move the rest to the survivor."""
     roles.end_roles(survivor, duplicate, actor=actor, now=now)
@@ -152,7 +164,7 @@ def absorb_duplicate(
     votes.lapse_second_votes(survivor, duplicate, now=now)
     drop_shorter_extensions(survivor, duplicate)
     history.record_former_holder(survivor, duplicate, now=now)
-    move_rows(survivor, duplicate)
+    move_rows(survivor, duplicate, same_business=same_business)
     unite_links(survivor)
     cohorts.carry_agreements(survivor, duplicate)
     duplicate.merged_into_id, duplicate.listed = survivor.id, False
@@ -221,7 +233,9 @@ def unite_links(survivor: Organisation) -> None:
             db.session.delete(link)
 
 
-def move_rows(survivor: Organisation, duplicate: Organisation) -> None:
+def move_rows(
+    survivor: Organisation, duplicate: Organisation, *, same_business: bool = False
+) -> None:
     """Move the duplicate's rows to the survivor, but for those that it has already."""
     lock_events(duplicate)
     events = shared_events(survivor, duplicate)
@@ -238,7 +252,9 @@ def move_rows(survivor: Organisation, duplicate: Organisation) -> None:
     db.session.execute(
         delete(ControlLink).where(ControlLink.parent_id.in_(both), ControlLink.child_id.in_(both))
     )
-    stay = history.with_what_is_over(rows_that_stay(survivor) | at_full_events, survivor, duplicate)
+    stay = history.with_what_is_over(
+        rows_that_stay(survivor) | at_full_events, survivor, duplicate, same_business=same_business
+    )
     reference_rules.apply_rules(survivor, duplicate, stay=stay)
     for event, outcome in events.items():
         if outcome is Outcome.ONE:

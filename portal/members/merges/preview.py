@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime
+from itertools import chain
 from typing import Any, TypeVar, cast
 
 from sqlalchemy import Select, func, select
@@ -11,7 +12,11 @@ from portal.core.numbers import in_threes
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
 from portal.members.merges import interests, loose_ends
-from portal.members.merges.cohorts import select_ending_waits, select_not_begun
+from portal.members.merges.cohorts import (
+    select_ending_waits,
+    select_not_begun,
+    select_reported_ends,
+)
 from portal.members.merges.history import with_what_is_over
 from portal.members.merges.memberships import (
     membership_ending,
@@ -51,27 +56,35 @@ Clash = Mapping[str, Any]
 T = TypeVar("T", Person, Organisation)
 
 
-def preview_merge(survivor: T, duplicate: T, *, now: datetime) -> dict[str, object]:
+def preview_merge(
+    survivor: T, duplicate: T, *, same_business: bool = False, now: datetime
+) -> dict[str, object]:
     """Return how many rows point to the duplicate, by column, and where the two clash."""
     if isinstance(survivor, Person):
         clashes = clashes_of_people(survivor, duplicate)
         loose = loose_ends.of_people(survivor, duplicate, now=now)
     else:
-        clashes = clashes_of_organisations(survivor, duplicate, now=now)
+        clashes = chain(
+            clashes_of_organisations(survivor, duplicate, now=now),
+            clashes_of_numbers(survivor, duplicate, same_business=same_business),
+        )
         loose = loose_ends.of_organisations(survivor, duplicate, now=now)
     every: list[Clash] = list(clashes)
     every += [{"what": what, "number": count_rows(rows)} for what, rows in loose.items()]
     return {
-        "rows": count_moving(survivor, duplicate),
+        "rows": count_moving(survivor, duplicate, same_business=same_business),
         "clashes": [clash for clash in every if clash.get("number") != 0],
     }
 
 
-def count_moving(survivor: Mergeable, duplicate: Mergeable) -> dict[str, int]:
+def count_moving(
+    survivor: Mergeable, duplicate: Mergeable, *, same_business: bool = False
+) -> dict[str, int]:
     """Count the rows that point to the duplicate, but for those that stay with it."""
     if isinstance(survivor, Person):
         return count_references(duplicate, but=interests.rows_that_stay(survivor))
-    stay = with_what_is_over(rows_that_stay(survivor), survivor, cast(Organisation, duplicate))
+    pair = survivor, cast(Organisation, duplicate)
+    stay = with_what_is_over(rows_that_stay(survivor), *pair, same_business=same_business)
     return count_references(duplicate, but=stay)
 
 
@@ -129,8 +142,17 @@ def clashes_of_organisations(
     yield {"what": "votes_lapse", "number": len(votes)}
     if reopens_aid_history(survivor, duplicate):
         yield {"what": "aid_unknown"}
+
+
+def clashes_of_numbers(
+    survivor: Organisation, duplicate: Organisation, *, same_business: bool
+) -> Iterator[Clash]:
+    """Yield what becomes of the duplicate's number, and of its past where each has a number."""
     if have_own_numbers(survivor, duplicate):
-        yield from ({"what": "past_stays"}, {"what": "number_stays", "number": duplicate.number})
+        yield {"what": "past_moves" if same_business else "past_stays"}
+        if same_business:
+            yield {"what": "said_closed", "number": count_rows(select_reported_ends(duplicate))}
+        yield {"what": "number_stays", "number": duplicate.number}
     elif duplicate.number and not survivor.number:
         yield {"what": "number_moves", "number": duplicate.number}
 
@@ -245,6 +267,12 @@ CLASH_TEXTS: Mapping[str, str] = {
     "number_moves": N_("The number %(number)s goes along: the one that is kept has none."),
     "past_stays": N_("The one that goes keeps its past: applications and places in cohorts that"
                      " have ended, past events, and its figures. It is asked for no more."),
+    "past_moves": N_("The past comes along: applications, places in cohorts, events and figures."
+                     " The figures are one series, and the one that is kept is asked for the"
+                     " next."),
+    "said_closed": N_("Answers among its figures that say that it closed or was sold: %(number)s."
+                      " If they only meant the old number, have the programme team correct them"
+                      " first. Otherwise it counts so, and is not asked again."),
     "number_stays": N_("The number %(number)s stays with the row that goes, so that nobody"
                        " registers it again."),
     "membership_ends_later": N_("Both have a membership, and one of them has not begun. The"

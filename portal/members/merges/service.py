@@ -34,7 +34,13 @@ YOURS = Sentence(N_("You are one of the two, or belong to one. A colleague decid
 
 
 def propose_merge(
-    survivor: T, duplicate: T, reason: str, *, actor: Actor, now: datetime
+    survivor: T,
+    duplicate: T,
+    reason: str,
+    *,
+    same_business: bool = False,
+    actor: Actor,
+    now: datetime,
 ) -> MergeRecord:
     """Propose that one becomes a part of another. What would move is counted and kept."""
     if survivor.id == duplicate.id:
@@ -48,7 +54,8 @@ def propose_merge(
     if not policy.may_propose(actor, row):
         raise NotAllowed(YOURS)
     check_merge(survivor, duplicate)
-    row.counted = preview_merge(survivor, duplicate, now=now)
+    row.same_business = same_business
+    row.counted = preview_merge(survivor, duplicate, same_business=same_business, now=now)
     db.session.add(row)
     about = AuditContext(internal=True, details={"kept": str(survivor.id)})
     audit.record(MemberAction.MERGE_PROPOSED, row, actor=actor, now=now, about=about)
@@ -86,7 +93,7 @@ def count_anew(row: MergeRecord, *, now: datetime) -> bool:
     else:
         survivor = require_found(row.kept_organisation)
         duplicate = require_found(row.lost_organisation)
-        counted = preview_merge(survivor, duplicate, now=now)
+        counted = preview_merge(survivor, duplicate, same_business=row.same_business, now=now)
     if counted["clashes"] == row.counted.get("clashes", []):
         return False
     row.counted = counted
@@ -118,12 +125,23 @@ def approve_merge(row: MergeRecord, *, actor: Actor, now: datetime) -> bool:
         return False
     close_merge(row, "approve", MemberAction.MERGED, actor=actor, now=now)
     check_merge(survivor, duplicate)
+    apply_merge(row, actor=actor, now=now)
+    return True
+
+
+def apply_merge(row: MergeRecord, *, actor: Actor, now: datetime) -> None:
+    """Merge the two, and keep how many rows pointed to each before and after."""
+    survivor, duplicate = row.kept, row.lost
     before = {"kept": count_references(survivor), "lost": count_references(duplicate)}
-    row.counted = {**row.counted, "rows": count_moving(survivor, duplicate)}
-    (people if row.of_people else organisations).merge(survivor, duplicate, actor=actor, now=now)
+    moving = count_moving(survivor, duplicate, same_business=row.same_business)
+    row.counted = {**row.counted, "rows": moving}
+    if row.kept_person and row.lost_person:
+        people.merge(row.kept_person, row.lost_person, actor=actor, now=now)
+    else:
+        pair = require_found(row.kept_organisation), require_found(row.lost_organisation)
+        organisations.merge(*pair, same_business=row.same_business, actor=actor, now=now)
     after = {"kept": count_references(survivor), "lost": count_references(duplicate)}
     row.moved = {"before": before, "after": after}
-    return True
 
 
 def propose_anew(row: MergeRecord, *, actor: Actor, now: datetime) -> None:

@@ -46,13 +46,17 @@ def merge_organisation(
     """Propose that an organisation becomes a part of another that it is."""
     if not form.accepted:
         return form.page("members/merges/merge_organisation.html", organisation=organisation)
-    return propose_merge(require_found(form.survivor()), organisation, form.reason.data or "")
+    survivor, reason = require_found(form.survivor()), form.reason.data or ""
+    return propose_merge(survivor, organisation, reason, same_business=form.is_same_business())
 
 
-def propose_merge(survivor: T, duplicate: T, reason: str) -> ResponseReturnValue:
+def propose_merge(
+    survivor: T, duplicate: T, reason: str, *, same_business: bool = False
+) -> ResponseReturnValue:
     """Keep the proposal, and show what it would do."""
+    actor, now = current_actor(), request_time()
     row = service.propose_merge(
-        survivor, duplicate, reason, actor=current_actor(), now=request_time()
+        survivor, duplicate, reason, same_business=same_business, actor=actor, now=now
     )
     flash(_("Proposed. A second member of the staff looks at it and decides."))
     return redirect(url_for(".merge", id=row.id))

@@ -51,6 +51,7 @@ class MergeRecord(Row):
     `lost` becomes a part of `kept` once somebody else than the proposer agrees. Rows are never
     removed: who or what was lost says where it went. `counted` is how much there was to move by
     table when it was proposed, `moved` how much moved, was ended or stayed when it was done.
+    `same_business` says that two numbers are the old and the new one of one business.
     """
 
     __tablename__ = "merge_record"
@@ -96,6 +97,7 @@ class MergeRecord(Row):
     lost_organisation_id: Mapped[UUID | None] = mapped_column(ForeignKey("organisation.id"))
     state: Mapped[MergeState] = mapped_column(default=MergeState.PROPOSED)
     reason: Mapped[str] = mapped_column(default="")
+    same_business: Mapped[bool] = mapped_column(default=False)
     counted: Mapped[dict[str, Any]]
     moved: Mapped[dict[str, Any]]
     proposed_by_id: Mapped[UUID] = mapped_column(ForeignKey("person.id"))
@@ -136,7 +138,7 @@ class FormerHolder(Row):
     """The organisation that had a membership or a role before a merge moved it.
 
     `to_on` is the day of the merge: the first on which it was the other's. `is_takeover` says that
-    the two were different companies, and not one that was entered twice.
+    the two were different legal entities, and not one that was entered twice.
     """
 
     __tablename__ = "former_holder"

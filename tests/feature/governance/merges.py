@@ -9,9 +9,9 @@ from portal.platform.database import transaction
 from tests.factories.base import days
 
 
-def merge_organisations(app, session, make, survivor, duplicate):
+def merge_organisations(app, session, make, survivor, duplicate, **more):
     """Let two of the office merge the duplicate into the survivor."""
-    return merge_rows(app, session, make, Organisation, survivor, duplicate)
+    return merge_rows(app, session, make, Organisation, survivor, duplicate, **more)
 
 
 def merge_people(app, session, make, survivor, duplicate):
@@ -19,7 +19,7 @@ def merge_people(app, session, make, survivor, duplicate):
     return merge_rows(app, session, make, Person, survivor, duplicate)
 
 
-def merge_rows(app, session, make, model, survivor, duplicate):
+def merge_rows(app, session, make, model, survivor, duplicate, **more):
     """Merge the two, and return what the preview said: the number of each clash, by its key."""
     staff_ids = [make.staff("membership").id for _each in range(2)]
     ids, now = (survivor.id, duplicate.id), days(0)
@@ -27,7 +27,7 @@ def merge_rows(app, session, make, model, survivor, duplicate):
     with app.app_context(), transaction():
         one, two = (actor_of(db.session.get_one(Person, id), now=now) for id in staff_ids)
         pair = [db.session.get_one(model, id) for id in ids]
-        row = service.propose_merge(*pair, "Twice.", actor=one, now=now)
+        row = service.propose_merge(*pair, "Twice.", actor=one, now=now, **more)
         service.approve_merge(row, actor=two, now=now)
         clashes = row.counted["clashes"]
     with app.test_request_context():

@@ -44,7 +44,7 @@ def merged(browser, session, staff):
 
     def done(lost, kept, expect=302):
         browser.sign_in(staff["first"])
-        answers = {"called": kept.slug, "reason": "One took over the other.", "took_over": "y"}
+        answers = {"called": kept.slug, "reason": "One took over the other.", "cause": "takeover"}
         browser.fill("members.merge_organisation", answers, slug=lost.slug)
         session.rollback()
         row = session.scalar(select(MergeRecord).order_by(MergeRecord.id.desc()))
@@ -157,8 +157,11 @@ def test_a_number_goes_along_where_the_other_has_none(session, make, merged):
     assert session.get(Organisation, lost.id).number is None
 
 
-def test_two_registered_companies_become_one_only_where_one_took_over_the_other(
-    browser, session, make, staff
+@pytest.mark.parametrize(
+    ("cause", "preview"), [("takeover", "keeps its past"), ("new_number", "The past comes along")]
+)
+def test_two_registered_companies_become_one_only_for_a_cause(
+    browser, session, make, staff, cause, preview
 ):
     kind = NumberKind.NORWEGIAN
     kept = make.Organisation(number_kind=kind, number="923609016", display_name="Kept")
@@ -167,11 +170,13 @@ def test_two_registered_companies_become_one_only_where_one_took_over_the_other(
     answers = {"called": "kept", "reason": "They look alike."}
     page = browser.fill("members.merge_organisation", answers, slug=lost.slug, expect=422)
     assert "are two registered companies" in page.main.text
-    answers["took_over"] = "y"
+    answers["cause"] = cause
     browser.fill("members.merge_organisation", answers, slug=lost.slug)
     row = session.scalars(select(MergeRecord)).one()
     assert row.kept_organisation_id == kept.id
-    assert "are two registered companies" in browser.get("members.merge", id=row.id).main.text
+    text = browser.get("members.merge", id=row.id).main.text
+    assert "are two registered companies" in text
+    assert preview in text
 
 
 def test_who_belonged_to_the_one_that_goes_gets_the_only_letter(make, merged, letters):
@@ -418,7 +423,7 @@ def test_the_one_that_is_kept_is_chosen_from_those_that_look_the_same(
 def test_what_came_to_clash_since_the_proposal_is_read_first(browser, session, make, staff):
     kept, lost = make.voting_member(), make.Organisation(number=None, number_kind=NumberKind.NONE)
     browser.sign_in(staff["first"])
-    answers = {"called": kept.slug, "reason": "The same.", "took_over": "y"}
+    answers = {"called": kept.slug, "reason": "The same.", "cause": "takeover"}
     browser.fill("members.merge_organisation", answers, slug=lost.slug)
     make.MembershipPeriod(membership=make.Membership(organisation=lost))
     id = session.scalar(select(MergeRecord.id))

@@ -294,7 +294,7 @@ def test_stories_that_a_merge_brings_reach_who_asks_by_date(get, at, browser, ma
     first = get("/news/members/fjord-media/feed.json")
     at(NOON + timedelta(hours=1))
     browser.sign_in(make.staff("membership"))
-    answers = {"called": "fjord-media", "reason": "One took over the other.", "took_over": "y"}
+    answers = {"called": "fjord-media", "reason": "One took over the other.", "cause": "takeover"}
     browser.fill("members.merge_organisation", answers, slug=film.slug)
     browser.sign_in(make.staff("membership"))
     browser.send("members.approve_merge", id=session.scalar(select(MergeRecord.id)))

@@ -29,7 +29,7 @@ def go(time_machine, browser, make):
 @pytest.fixture
 def merge(browser, session, make):
     def both_agree(lost, kept):
-        answers = {"called": kept.slug, "reason": "The same company.", "took_over": "y"}
+        answers = {"called": kept.slug, "reason": "The same company.", "cause": "takeover"}
         browser.fill("members.merge_organisation", answers, slug=lost.slug)
         browser.sign_in(make.staff("membership"))
         proposed = select(MergeRecord.id).filter_by(answered_at=None)

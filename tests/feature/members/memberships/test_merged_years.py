@@ -18,7 +18,7 @@ def merge(browser, session, make):
     """Merge the organisations of two memberships, and return what the preview said of renewals."""
 
     def both_agree(lost, kept):
-        answers = {"called": kept.organisation.slug, "reason": "The same.", "took_over": "y"}
+        answers = {"called": kept.organisation.slug, "reason": "The same.", "cause": "takeover"}
         browser.fill("members.merge_organisation", answers, slug=lost.organisation.slug)
         preview = browser.open("GET", browser.response.location).text
         browser.sign_in(make.staff("membership"))

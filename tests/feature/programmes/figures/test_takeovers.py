@@ -64,10 +64,11 @@ def graduate(make, programme, tell):
 
 @pytest.fixture
 def take_over(app, session, make, at):
-    def merge(buyer, bought):
+    def merge(buyer, bought, **more):
         at(datetime(2025, 11, 3, 9, tzinfo=UTC))
-        merge_organisations(app, session, make, buyer, bought)
+        preview = merge_organisations(app, session, make, buyer, bought, **more)
         session.expire_all()
+        return preview
 
     return merge
 
@@ -158,6 +159,32 @@ def test_the_bought_is_asked_no_more_and_counts_as_sold(
     browser.sign_in(make.staff("programmes"))
     page = browser.get("programmes.cohort_figures", id=place.cohort_id)
     assert "In business 0 Sold or merged 1" in " ".join(page.main.get_text(" ").split())
+
+
+@pytest.mark.parametrize("said_closed", [False, True])
+def test_the_same_business_is_followed_under_its_new_number(
+    browser, session, make, tell, graduate, take_over, ask_on, reported, said_closed
+):
+    new, old = buyer_and_bought(make)
+    founder = make.colleague(new, "administrator")
+    place = graduate(old, 2025, 2, 3)
+    if said_closed:
+        closed = tell(place, "afterwards", date(2025, 10, 1), None, fate="closed")
+    preview = take_over(new, old, same_business=True)
+    assert preview.get("said_closed", 0) == said_closed
+    if said_closed:
+        browser.sign_in(make.staff("programmes"))
+        correction = {"fate": "trading", "figure_employees": "3", "source_note": "A new number"}
+        browser.fill("programmes.enter_figures", correction, id=closed.id)
+    ask_on(2026, 9, 1)
+    page = browser.get("figures.answer", token=newest_link(session), same="1")
+    assert page.select_one("[name=figure_employees]")["value"] == "3"
+    browser.fill("figures.answer", {"figure_employees": "8"}, token=newest_link(session))
+    assert reported() == (2, 8)
+    page = browser.get("programmes.cohort_figures", id=place.cohort_id)
+    assert "In business 1 Sold or merged 0" in " ".join(page.main.get_text(" ").split())
+    browser.sign_in(founder)
+    follow_links(browser, "programmes.participation", id=place.id)
 
 
 def test_a_running_place_goes_on_with_a_series_of_the_buyers_own(
