@@ -84,15 +84,16 @@ def test_corrected_minutes_give_each_member_the_votes_that_it_had(
     assert f"{bool(buyers) + bool(boughts)} of " in text
 
 
-@pytest.mark.parametrize("is_takeover", [True, False])
+@pytest.mark.parametrize(("old", "same_business"), [(BOUGHT, False), (BOUGHT, True), ({}, False)])
 def test_a_grant_is_reported_under_the_number_that_got_it(
-    app, session, make, browser, read_file, is_takeover
+    app, session, make, browser, read_file, old, same_business
 ):
-    entry = make.AidEntry(organisation=make.Organisation(**BOUGHT if is_takeover else {}))
+    entry = make.AidEntry(organisation=make.Organisation(**old))
     browser.sign_in(make.staff("programmes"))
     browser.send("aid.list_for_register", id=entry.id)
-    merge_organisations(app, session, make, make.Organisation(**BUYER), entry.organisation)
-    recipient = BOUGHT if is_takeover else BUYER
+    both = make.Organisation(**BUYER), entry.organisation
+    merge_organisations(app, session, make, *both, same_business=same_business)
+    recipient = old or BUYER
     assert read_file(["Organisation number"], "aid.register_lines") == [[recipient["number"]]]
     with app.test_request_context():
         named = notices.contents(db.session.get_one(AidEntry, entry.id))["recipient"]
