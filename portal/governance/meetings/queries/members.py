@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Label, Row, Select, case, func, select
+from sqlalchemy import ColumnElement, Label, Row, Select, case, exists, func, select
 
 from portal.core.alphabet import name_key
 from portal.extensions import db
@@ -192,6 +192,13 @@ def count_electorate(meeting: BodyMeeting) -> int:
     """Count the members that have a vote on the day of a meeting."""
     voting = select_voting_members(day_of(meeting)).subquery()
     return db.session.scalar(select(func.count()).select_from(voting)) or 0
+
+
+def current_electorate(meeting: BodyMeeting) -> int:
+    """Count them as the register has it now; two that were merged since still count as two."""
+    merged_since = exists().where(FormerHolder.to_on >= day_of(meeting))
+    before = meeting.electorate if db.session.scalar(select(merged_since)) else None
+    return max(before or 0, count_electorate(meeting))
 
 
 def count_quorum(

@@ -16,7 +16,7 @@ from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries.meetings import SeatAttendance
 from portal.governance.meetings.queries.members import (
     attendance_before_merge,
-    count_electorate,
+    current_electorate,
     of_members,
     own_members,
 )
@@ -116,8 +116,7 @@ def save_attendance(
     MEETING.make("hold", meeting, actor=actor, now=now)
     if of_members(meeting):
         save_member_presence(meeting, members or {})
-        # A member may have renewed at the door; two that were merged since still count as two.
-        meeting.electorate = max(meeting.electorate or 0, count_electorate(meeting))
+        meeting.electorate = current_electorate(meeting)
     align_attendance(meeting, now=now)
     for place in queries.counted_seats(meeting, that_day=True, now=now):
         if place.seat.id in presence_by_seat:

@@ -17,6 +17,7 @@ from portal.governance.meetings.queries import approval, meetings as queries
 from portal.governance.meetings.queries.meetings import counted_seats
 from portal.governance.meetings.queries.members import (
     count_quorum,
+    current_electorate,
     of_members,
     votes_of_member,
     votes_on,
@@ -119,6 +120,8 @@ def send_minutes(
     require_read(meeting, seen, actor=actor)
     align_attendance(meeting, now=now)
     before = latest_minutes(meeting)
+    if of_members(meeting) and before is None:  # memberships may have been entered late
+        meeting.electorate = current_electorate(meeting)
     resolved = queries.resolutions_of([item.id for item in meeting.items])
     require_valid_resolutions(meeting, resolved, actor=actor, now=now)
     there, out = attendances(meeting), stepped_out_to_name(meeting, now=now)
