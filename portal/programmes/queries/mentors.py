@@ -127,12 +127,12 @@ class MentorLoad:
 
 def loads(*, now: datetime, mentor: Mentor | None = None) -> Mapping[UUID, MentorLoad]:
     """Return how busy every mentor is, or one of them: two statements."""
-    agreed = commitments(mentor)
+    agreed, day = commitments(mentor), cluster.today(now=now)
     minutes = held_minutes(now=now, mentor=mentor)
     return defaultdict(MentorLoad) | {
         id: MentorLoad(
             companies=len({each.organisation_id for each in agreed[id]}),
-            agreed=sum((each.monthly for each in agreed[id]), Fraction(0)),
+            agreed=sum((each.monthly for each in agreed[id] if each.last >= day), Fraction(0)),
             used=minutes.get((id, True), 0),
             unconfirmed=minutes.get((id, False), 0),
         )

@@ -125,7 +125,7 @@ def select_full_mentors(actor: Actor, *, now: datetime) -> AnySelect | None:
         .join(Mentor.person)
         .join(Mentoring.participation)
         .join(Participation.cohort)
-        .where(IS_MENTOR, GOES_ON)
+        .where(IS_MENTOR, GOES_ON, Cohort.ends_on >= today(now=now))
         .group_by(Mentor.id, Person.name, Mentor.hours_a_month)
         .having(agreed >= Mentor.hours_a_month, own > 0)
         .order_by(Mentor.id)
