@@ -64,11 +64,15 @@ def places_that_move(
 def rows_that_are_over(going_on: Sequence[UUID]) -> dict[str, ColumnElement[bool]]:
     """Return by table what tells of the past. As the buyer's, its figures would read as growth.
 
-    Of requests for figures only an open one moves, with a place that goes on under the buyer.
+    Of requests for figures only one that is empty and may still be asked moves, with a place that
+    goes on under the buyer.
     """
     has_left = Participation.left_on.is_not(None)
+    is_taken_back = Owed.withdrawn & (Owed.state == FigureRequestState.WAIVED)
     still_owed = select(Owed.id).where(
-        Owed.participation_id.in_(going_on), Owed.state == FigureRequestState.OPEN
+        Owed.participation_id.in_(going_on),
+        (Owed.state == FigureRequestState.OPEN) | (is_taken_back & Owed.fate.is_(None)),
+        ~Owed.values.any(),
     )
     past = select(Event.id).where(Event.ends_at <= clock.now())
     return {

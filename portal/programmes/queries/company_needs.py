@@ -113,6 +113,7 @@ def closed_since() -> ColumnElement[date]:
     """Return since when its figures or the register say that a company is closed or bankrupt."""
     by_figures = select(func.min(FigureRequest.as_of)).where(
         FigureRequest.participation_id == Participation.id,
+        FigureRequest.organisation_id == Participation.organisation_id,
         is_one_of(FigureRequest.fate, [CompanyFate.CLOSED]),
     )
     elsewhere = (

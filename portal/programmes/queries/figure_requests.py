@@ -243,9 +243,17 @@ def withdrawn_request(place: Participation | Application, as_of: date) -> Figure
     return db.session.scalar(statement.where(is_withdrawn()).with_for_update(of=FigureRequest))
 
 
+def fate_of_holder() -> ColumnElement[CompanyFate | None]:
+    """Return a request's fate, unless it is that of a company whose place went to its buyer."""
+    moved = FigureRequest.participation.has(
+        Participation.organisation_id != FigureRequest.organisation_id
+    )
+    return case((~moved, FigureRequest.fate)).label("fate")
+
+
 def earlier_requests(place: Participation | Application) -> Sequence[ResultRow]:
     """Return when a company was asked before, in order of time, and what had become of it."""
-    columns = FigureRequest.moment, FigureRequest.months, FigureRequest.as_of, FigureRequest.fate
+    columns = FigureRequest.moment, FigureRequest.months, FigureRequest.as_of, fate_of_holder()
     noted_at = func.coalesce(FigureRequest.answered_at, FigureRequest.created_at).label("noted_at")
     statement = select(*columns, noted_at).where(is_of(place), ~is_withdrawn())
     return db.session.execute(statement.order_by(FigureRequest.as_of)).all()
@@ -427,7 +435,7 @@ def find_due(
     recently = today - 2 * timedelta(days=366)
     requests = select(
         key.label("place"), FigureRequest.moment, FigureRequest.months, FigureRequest.as_of,
-        FigureRequest.fate,
+        fate_of_holder(),
     ).where(
         key.is_not(None), ~is_withdrawn(),
         or_(FigureRequest.as_of > recently, FigureRequest.fate.in_(times.OVER)),

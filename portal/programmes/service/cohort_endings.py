@@ -45,7 +45,7 @@ from portal.programmes.queries import cohort_endings as queries, cohort_sessions
 from portal.programmes.queries.applications import applicants_to_notify, live_application
 from portal.programmes.queries.cohorts import lock_cohort, people_to_sign, why_it_joined
 from portal.programmes.queries.decisions import lock_pending_decision
-from portal.programmes.queries.figure_requests import CALL as CALL_REMINDER
+from portal.programmes.queries.figure_requests import CALL as CALL_REMINDER, UNANSWERED
 from portal.programmes.queries.interviews import free_times, taken_time
 from portal.programmes.queries.offers import lock_open_offer
 from portal.programmes.queries.reviews import reviewers_who_owe
@@ -186,10 +186,10 @@ def end_places_of_duplicate(organisation_id: UUID, *, now: datetime) -> None:
             participation.save_reason(MERGED)
         for request in queries.lock_owed_figures(participation):
             figure_requests.waive_request(request, actor=PORTAL, now=now)
-    asked_back = select(FigureRequest).filter_by(
-        organisation_id=organisation_id, state=FigureRequestState.RETURNED
+    unanswered = select(FigureRequest).where(
+        FigureRequest.organisation_id == organisation_id, FigureRequest.state.in_(UNANSWERED)
     )
-    for request in db.session.scalars(asked_back).all():  # on a place that went to its buyer
+    for request in db.session.scalars(unanswered).all():  # on a place that went to its buyer
         figure_requests.waive_request(request, actor=PORTAL, now=now)
 
 

@@ -7,7 +7,7 @@ from sqlalchemy import select
 
 from portal.core import clock
 from portal.members.privacy.retention.programme_results import remove_figures
-from portal.models import FigureRequest
+from portal.models import FigureRequest, OutgoingMail
 from portal.platform.database import transaction
 from portal.programmes import jobs
 from tests.feature.governance.merges import BOUGHT, BUYER, buyer_and_bought, merge_organisations
@@ -342,3 +342,59 @@ def test_a_duplicate_of_the_bought_stays_out_of_its_figures(
     tell(twice, "start", date(2025, 1, 31), 50)
     take_over(bought, twice.organisation), take_over(buyer, bought)
     assert reported() == (2, 3)
+
+
+def letters_to(session, person):
+    return session.scalars(select(OutgoingMail.subject).filter_by(recipient=person.email)).all()
+
+
+@pytest.mark.parametrize("fate", ["trading", "sold", "closed", "unreachable"])
+def test_the_buyer_is_asked_on_a_place_that_goes_on(
+    session, make, running, tell, take_over, ask_on, fate
+):
+    buyer, place = running
+    head = make.colleague(buyer, "administrator")
+    tell(place, "start", place.joined_on, 2)
+    tell(place, "during", date(2025, 8, 1), None, fate=fate, months=6)
+    take_over(buyer, place.organisation)
+    ask_on(2026, 8, 31)
+    ends = select(FigureRequest.state).filter_by(moment="end")
+    assert (session.scalars(ends).all(), len(letters_to(session, head))) == (["open"], 1)
+
+
+def test_the_buyer_is_not_shown_as_closed(browser, make, running, tell, take_over):
+    buyer, place = running
+    tell(place, "during", date(2025, 8, 1), None, fate="closed", months=6)
+    take_over(buyer, place.organisation)
+    browser.sign_in(make.staff("programmes"))
+    row = browser.get("programmes.cohort", id=place.cohort_id).select_one("main tbody tr")
+    assert "closed" not in " ".join(row.text.lower().split())
+
+
+def test_the_buyer_is_asked_about_a_day_that_was_taken_back_before(
+    session, make, running, tell, take_over, ask_on
+):
+    buyer, place = running
+    tell(place, "start", place.joined_on, 2)
+    head = make.colleague(buyer, "administrator")
+    last = place.cohort.ends_on = date(2025, 10, 31)  # extended by mistake, and put back
+    make.FigureRequest(
+        participation=place, moment="during", months=9, as_of=last, state="waived", withdrawn=True
+    )
+    take_over(buyer, place.organisation)
+    ask_on(2025, 11, 4)
+    assert len(letters_to(session, head)) == 1
+
+
+def test_what_the_register_told_of_the_bought_is_not_the_buyers_start(
+    make, figure, running, tell, take_over, reported
+):
+    buyer, place = running
+    silent = make.FigureRequest(
+        participation=place, moment="start", as_of=place.joined_on, figures=[figure]
+    )
+    make.FigureValue(request=silent, figure=figure, hundredths=2_00, source="register")
+    take_over(buyer, place.organisation)
+    tell(place, "during", date(2026, 2, 1), 400), tell(place, "end", date(2026, 8, 31), 410)
+    before, now = reported()
+    assert now - before == 10
