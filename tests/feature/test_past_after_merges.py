@@ -4,11 +4,15 @@ import csv
 from datetime import UTC, date, datetime
 
 import pytest
+from sqlalchemy import select
 
 from portal.aid import notices
 from portal.excellence.assessments.queries.results import results_by_year
 from portal.extensions import db
-from portal.models import AidEntry
+from portal.members.privacy.retention import batches
+from portal.members.privacy.retention.rules import BY_KEY
+from portal.models import AidEntry, AuditEvent, DeadlineExtension
+from portal.platform.database import transaction
 from tests.factories.base import days
 from tests.feature.governance.merges import (
     BOUGHT,
@@ -17,6 +21,7 @@ from tests.feature.governance.merges import (
     merge_organisations,
     merge_people,
 )
+from tests.support.own_data import in_copy
 
 pytestmark = pytest.mark.both_databases
 
@@ -144,3 +149,26 @@ def test_the_labels_results_of_earlier_years_count_both(app, session, make, at):
         rows = dict(results_by_year(date(2026, 3, 2))["rows"])
     counted = [rows[key] for key in ("members", "programmes", "companies_at_fairs")]
     assert counted == [[2, 1], [2, 0], [2, 0]]
+
+
+@pytest.mark.parametrize("other", [BOUGHT, {}], ids=["takeover", "duplicate"])
+def test_the_reason_for_more_time_goes_with_the_application(app, browser, session, make, other):
+    buyer, bought = make.Organisation(**BUYER), make.Organisation(**other)
+    call = make.Call(zone="UTC")
+    browser.sign_in(make.staff("programmes"))
+    given = {"organisation": bought.display_name, "until": f"{make.days(9):%Y-%m-%dT12:00}"}
+    browser.send("programmes.extensions", given | {"reason": "Kari is ill."}, id=call.id)
+    make.Application(call=call, organisation=bought, sent=True, state="withdrawn")
+    merge_organisations(app, session, make, buyer, bought)
+    with app.app_context(), transaction():
+        assert batches.clear_batch(BY_KEY["programme_applications"], now=make.days(900)) == 1
+    session.rollback()
+    left = [session.scalars(select(c)).all() for c in (DeadlineExtension.reason, AuditEvent.note)]
+    assert [texts.count("Kari is ill.") for texts in left] == [0, 0]
+
+
+def test_a_copy_names_the_company_in_which_somebody_had_a_role(app, session, make):
+    buyer, bought = buyer_and_bought(make)
+    kari = make.colleague(bought, "administrator")
+    merge_organisations(app, session, make, buyer, bought)
+    assert [row["organisation"] for row in in_copy(app, kari, "affiliations")] == ["Bought"]

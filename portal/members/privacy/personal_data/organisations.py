@@ -1,6 +1,6 @@
 """What the members' room keeps of people in organisations."""
 
-from sqlalchemy import case
+from sqlalchemy import case, func
 
 from portal.core.wording import N_
 from portal.members.privacy.personal_data.reasons import ACCOUNTABLE, AGREEMENT, OF_ORGANISATION
@@ -8,6 +8,7 @@ from portal.members.privacy.queries.namesakes import mentioned_in_contact_note
 from portal.models import (
     Affiliation,
     ContactNote,
+    FormerHolder,
     ImportRow,
     Invitation,
     JoiningMessage,
@@ -21,6 +22,7 @@ from portal.models import (
     StaffGrant,
     Succession,
 )
+from portal.models.members.merges import former_holder
 from portal.platform.organisations import BINDING, still_belongs
 from portal.platform.personal_data import (
     DataCategory,
@@ -38,6 +40,10 @@ APPLICANT_BINDS = still_belongs(
 )
 #: What somebody sent stays as it was; colleagues go on writing in a draft.
 SHOWS_ANSWERS = MembershipApplication.submitted_at.is_not(None) | APPLICANT_BINDS
+#: A takeover moves ended roles to the buyer, in which nobody had them.
+ROLE_HELD_IN = func.coalesce(
+    former_holder(Affiliation.id, FormerHolder.is_takeover), Affiliation.organisation_id
+)
 ORGANISATIONS = (
     DataCategory(
         key="affiliations",
@@ -49,9 +55,7 @@ ORGANISATIONS = (
             Organisation.display_name.label("organisation"), Affiliation.role, Affiliation.title,
             Affiliation.starts_at, Affiliation.ends_at, Affiliation.reason,
         ),
-        joined=lambda rows: rows.join(
-            Organisation, Organisation.id == Affiliation.organisation_id
-        ),
+        joined=lambda rows: rows.join(Organisation, Organisation.id == ROLE_HELD_IN),
         on_erasure=Erasure.NAMELESS,
         reason=OF_ORGANISATION,
         cleared={"title": "", "reason": ""},

@@ -8,6 +8,7 @@ from uuid import UUID
 from sqlalchemy import (
     ColumnElement,
     Select,
+    SQLColumnExpression,
     and_,
     delete,
     false,
@@ -33,6 +34,7 @@ from portal.models import (
     EligibilityCheck,
     InterviewTime,
     Offer,
+    Organisation,
     Participation,
     Programme,
     Reopening,
@@ -109,13 +111,22 @@ def clear_applications(keys: Sequence[UUID], *, now: datetime) -> None:
 
 def select_extensions(keys: Sequence[UUID]) -> Select[UUID]:
     """Select the extensions of applicants of whose applications to the call none is kept."""
-    theirs = (
-        Application.call_id == DeadlineExtension.call_id,
+    to_call = select(Application.id).where(Application.call_id == DeadlineExtension.call_id)
+    cleared = to_call.where(Application.id.in_(keys), had_extension(Application.organisation_id))
+    uncleared = to_call.where(
         Application.organisation_id == DeadlineExtension.organisation_id,
+        Application.cleared_at.is_(None),
     )
-    cleared = select(Application.id).where(*theirs, Application.id.in_(keys))
-    uncleared = select(Application.id).where(*theirs, Application.cleared_at.is_(None))
     return select(DeadlineExtension.id).where(cleared.exists(), ~uncleared.exists())
+
+
+def had_extension(organisation_id: SQLColumnExpression[UUID | None]) -> ColumnElement[bool]:
+    """Return what is true of an extension's company, and of those merged into it: it moves."""
+    holder_id = DeadlineExtension.organisation_id
+    merged = select(Organisation.id).where(Organisation.merged_into_id == holder_id)
+    return (organisation_id == holder_id) | organisation_id.in_(
+        merged.correlate_except(Organisation)
+    )
 
 
 def is_about_extension(extended: Sequence[UUID]) -> ColumnElement[bool]:
@@ -123,7 +134,7 @@ def is_about_extension(extended: Sequence[UUID]) -> ColumnElement[bool]:
     extensions = select(DeadlineExtension.id).where(
         DeadlineExtension.id.in_(extended),
         DeadlineExtension.call_id == AuditEvent.subject_id,
-        DeadlineExtension.organisation_id == AuditEvent.organisation_id,
+        had_extension(AuditEvent.organisation_id),
     )
     return extensions.exists()
 
