@@ -105,7 +105,9 @@ NUMBERS: Mapping[str, tuple[str, str]] = {
     "money.budget": (N_("Budget"), N_("Of the years that the period touches.")),
     "money.spent": (N_("Spent"), N_("Paid in the period.")),
     "answers.asked": (N_("Requests for figures"), N_("Due in the period; answered or overdue.")),
-    "answers.answered": (N_("Answered"), N_("By the company, our staff or a public register.")),
+    "answers.answered": (
+        N_("Answered"), N_("By the company or our staff, or a register says that it has closed."),
+    ),
     "answers.open": (N_("Not answered"), N_("No answer, or one that we asked about again.")),
 }  # fmt: skip
 FIGURE = N_(

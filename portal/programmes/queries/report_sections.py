@@ -45,7 +45,7 @@ from portal.platform import language
 from portal.platform.exchange_rates import KRONER
 from portal.programmes.queries.figure_requests import UNANSWERED
 from portal.programmes.queries.offers import was_taken_in_late
-from portal.programmes.queries.portfolio_scope import is_withdrawn
+from portal.programmes.queries.portfolio_scope import is_of_participant, is_withdrawn
 from portal.programmes.rules.cohorts import LEFT, OPEN_MILESTONES
 from portal.programmes.rules.figure_times import ANSWER_WITHIN
 from portal.programmes.rules.funder_reports import ReportNumber, ReportSection
@@ -423,10 +423,7 @@ def answers(programme: Programme, period: ReportPeriod) -> ReportSection:
             FigureRequest.as_of, FigureRequest.state, FigureRequest.fate,
         )
         .join(FigureRequest.organisation)
-        .join(FigureRequest.participation)
-        .join(Participation.cohort)
-        .where(Cohort.programme_id == programme.id)
-        .where(was_first_due_in(period), ~is_withdrawn())
+        .where(is_of_participant(programme), was_first_due_in(period), ~is_withdrawn())
         .where(FigureRequest.state.not_in(UNANSWERED) | was_first_due_in(so_far))
         .order_by(FigureRequest.as_of, Organisation.name_key)
     ).all()  # fmt: skip
