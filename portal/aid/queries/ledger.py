@@ -413,21 +413,20 @@ def is_to_register() -> ColumnElement[bool]:
     )
 
 
-def notices_to_remind(until: date) -> Sequence[AidNotice]:
-    """Return what has to be in the public register by a day, or corrected there.
+def select_notices_due(until: date) -> Select[AidNotice]:
+    """Select what has to be in the public register by a day, or corrected there."""
+    query = select(AidNotice).join(AidNotice.entry)
+    due = query.where(is_to_register(), AidNotice.register_due_on <= until)
+    return due.order_by(AidNotice.register_due_on).limit(500)
 
-    What people were reminded of is left out. They are locked: a correction asks for a new reminder.
-    """
+
+def notices_to_remind(until: date) -> Sequence[AidNotice]:
+    """Return those that nobody was reminded of, locked: a correction asks for a new reminder."""
     reminded = select(Reminder.subject_id).where(
         Reminder.subject_id == AidNotice.id, Reminder.rule == REGISTER
     )
-    query = (
-        select(AidNotice)
-        .join(AidNotice.entry)
-        .where(is_to_register(), AidNotice.register_due_on <= until, ~reminded.exists())
-        .with_for_update(of=AidNotice)
-    )
-    return db.session.scalars(query.order_by(AidNotice.register_due_on).limit(500)).all()
+    query = select_notices_due(until).where(~reminded.exists())
+    return db.session.scalars(query.with_for_update(of=AidNotice)).all()
 
 
 def programme_team(*, outside: UUID | None = None, now: datetime) -> Sequence[Person]:

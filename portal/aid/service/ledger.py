@@ -203,6 +203,8 @@ def enter_earlier_aid(
     require_new(organisation, value, words, granted_on=granted_on)
     if words.key and declared and not is_another:
         require_not_declared(organisation, value, granted_on=granted_on, now=now)
+    if isinstance(about, Participation) and about.organisation.number:
+        organisation = about.organisation  # it may have been taken over since
     kind = AidKind.DECLARED if declared else AidKind.EARLIER
     entry = add_line(
         organisation, value, words, kind=kind, granted_on=granted_on, about=about, actor=actor,
@@ -286,15 +288,23 @@ def note_not_registered(notice: AidNotice, *, actor: Actor, now: datetime) -> No
 
 
 def remind_of_register(*, now: datetime) -> None:
-    """Write once of what to register or correct there within a week, to those who may note it."""
-    due = queries.notices_to_remind(today(now=now + SOON))
+    """Write once of what to register or correct there within a week, to those who may note it.
+
+    The letter also counts what they were told of before, and that still waits.
+    """
+    until = today(now=now + SOON)
+    due = set(queries.notices_to_remind(until))
+    if not due:
+        return
     by_reader: dict[Person, list[AidNotice]] = {}
-    for notice in due:
+    for notice in due.union(db.session.scalars(queries.select_notices_due(until))):
         company = queries.organisation_of(notice.entry)
         outsiders = queries.programme_team(outside=company.id, now=now)
         for person in outsiders or queries.programme_team(now=now):
             by_reader.setdefault(person, []).append(notice)
     for person, theirs in by_reader.items():
+        if due.isdisjoint(theirs):
+            continue
         first = min(notice.register_due_on for notice in theirs)
         wrong = sum(notice.registered_on is not None for notice in theirs)
         mail.queue(*letters.to_register([person], len(theirs), first, corrections=wrong))

@@ -118,14 +118,15 @@ def grant_months(desk: PlaceUse, form: MoreMonthsForm) -> ResponseReturnValue:
 
 def grant_more(use: PlaceUse, form: MoreHoursForm) -> ResponseReturnValue:
     """Ask how many hours or months to grant beyond those of a place, and grant them."""
+    company = aid_queries.survivor_of(use.participation.organisation)
     if not form.accepted:
         unsigned = without_signature(use.participation, now=request_time())
         scheme = aid_queries.scheme(use.lines[0].scheme) if use.lines else None
         return form.page(
             "programmes/support/more.html", use=use, unsigned=unsigned, scheme=scheme,
-            declaration=declaration_of(use.participation.organisation),
+            declaration=declaration_of(company),
         )  # fmt: skip
     actor, now = current_actor(), request_time()
     service.grant_more(use, form.number.data, key=form.key.data, actor=actor, now=now)
-    flash_written_to(use.participation.organisation_id, _("Granted, and the company is told."))
+    flash_written_to(company.id, _("Granted, and the company is told."))
     return redirect(url_for(".participation", id=use.participation.id))

@@ -5,6 +5,7 @@ from sqlalchemy import select
 
 from portal.aid import jobs
 from portal.models import AidKind, AidNotice, OutgoingMail
+from portal.platform import language
 from tests.factories.base import days
 
 
@@ -34,3 +35,24 @@ def test_the_reminder_of_a_grant_goes_to_somebody_who_may_register_it(app, brows
         jobs.remind_of_register()
     counted = [(each.recipient, each.subject[-1]) for each in session.scalars(select(OutgoingMail))]
     assert sorted(counted) == sorted([(team.email, "2"), (administrator.email, "1")])
+
+
+def test_the_letter_counts_and_dates_what_is_still_to_register(app, browser, session, make, at):
+    staff, scheme = make.staff("programmes"), make.AidScheme()
+    first, second = days(2).date(), days(12).date()
+    for due in (first, first, second):
+        entry = make.AidEntry(scheme=scheme, kind=AidKind.GRANTED)
+        session.add(AidNotice(entry_id=entry.id, register_due_on=due))
+    session.commit()
+    for moment in (days(0), days(6)):  # by then the first two are overdue
+        at(moment)
+        with app.app_context():
+            jobs.remind_of_register()
+    browser.sign_in(staff)
+    line = "Grants to enter or correct in the public register: 3"
+    assert line in browser.get("site.desk").text
+    letter = session.scalars(select(OutgoingMail).order_by(OutgoingMail.id.desc())).first()
+    with app.test_request_context():
+        says = f"The first is due on {language.day(first)}"
+    assert letter.subject == line
+    assert says in letter.text
