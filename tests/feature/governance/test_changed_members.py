@@ -103,3 +103,16 @@ def test_two_that_are_merged_after_the_meeting_count_as_two(app, session, browse
     tick(browser, meeting, firms[:3])
     merge_organisations(app, session, make, *firms[:2])
     assert send_minutes(browser, meeting) == "3 of 4 present; it takes 3 to decide."
+
+
+def test_a_merge_of_others_does_not_keep_a_member_that_had_left(
+    app, session, browser, make, meeting
+):
+    firms = [make.voting_member() for _ in range(4)]
+    tick(browser, meeting, firms[:2])
+    left = {"ends_on": str(days(-20).date()), "reason": "resigned"}
+    browser.fill("members.end_membership", left, slug=firms[3].slug)
+    twice = make.Organisation()  # no member, nor is the one that is kept
+    make.colleague(twice)
+    merge_organisations(app, session, make, make.Organisation(), twice)
+    assert send_minutes(browser, meeting) == "2 of 3 present; it takes 2 to decide."

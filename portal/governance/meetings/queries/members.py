@@ -6,6 +6,7 @@ from datetime import date, datetime
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Label, Row, Select, case, exists, func, select
+from sqlalchemy.orm import aliased
 
 from portal.core.alphabet import name_key
 from portal.extensions import db
@@ -196,9 +197,21 @@ def count_electorate(meeting: BodyMeeting) -> int:
 
 def current_electorate(meeting: BodyMeeting) -> int:
     """Count them as the register has it now; two that were merged since still count as two."""
-    merged_since = exists().where(FormerHolder.to_on >= day_of(meeting))
-    before = meeting.electorate if db.session.scalar(select(merged_since)) else None
+    merged = db.session.scalar(select(members_merged_since(day_of(meeting))))
+    before = meeting.electorate if merged else None
     return max(before or 0, count_electorate(meeting))
+
+
+def members_merged_since(day: date) -> ColumnElement[bool]:
+    """Return the condition that a merge has given one organisation two memberships of a day."""
+    other = aliased(Membership)
+    return exists().where(
+        FormerHolder.to_on >= day,
+        FormerHolder.held_id == Membership.id,
+        other.organisation_id == Membership.organisation_id,
+        other.id != Membership.id,
+        *(each.ends_on.is_(None) | (each.ends_on >= day) for each in (Membership, other)),
+    )
 
 
 def count_quorum(

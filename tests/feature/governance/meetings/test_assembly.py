@@ -307,13 +307,13 @@ def test_the_page_of_minutes_names_the_first_members_and_their_document_all(
     browser, make, monkeypatch, meeting, chair, there
 ):
     monkeypatch.setattr(minutes_queries, "MOST_NAMED", 2)
-    meeting.electorate, note = 4, "The first 2 members are named here."
+    note = "The first 2 members are named here."
     make.MembershipTerms(votes_counted="by_tier")
+    early, _absent = make.voting_member(votes=3, display_name="Alta"), make.voting_member()
     resolution = make.Resolution(body=meeting.body, item=meeting.items[0], outcome="deferred")
     make.FollowUp(resolution=resolution)
     send_minutes(browser, meeting, chair)
     assert note not in browser.get("governance.minutes", id=meeting.id).text
-    early = make.voting_member(votes=3, display_name="Alta")
     browser.press("governance.minutes", "Correct the minutes", id=meeting.id)
     make.MemberAttendance(meeting=meeting, organisation=early, presence=Presence.PRESENT)
     send_minutes(browser, meeting, chair)
@@ -397,7 +397,7 @@ def test_who_is_no_member_any_more_is_not_asked_to_approve_what_they_cannot_read
 def test_minutes_still_count_a_member_that_was_merged_since(
     app, browser, make, session, meeting, chair, there
 ):
-    meeting.electorate = 3
+    make.voting_member()  # was not there
     send_minutes(browser, meeting, chair)
     merge_organisations(app, session, make, make.Organisation(), there[0])
     page = browser.get("governance.minutes", id=meeting.id)
@@ -437,7 +437,7 @@ def test_approved_minutes_keep_their_numbers(
     friends = make.voting_member(votes=0, display_name="Friends")
     make.MemberAttendance(meeting=meeting, organisation=friends, presence=Presence.PRESENT)
     make.MemberAttendance(meeting=meeting, presence=Presence.APOLOGIES)
-    meeting.electorate = 3
+    make.voting_member()  # was not there
     send_minutes(browser, meeting, chair)
     if way == "by all":
         for firm in (*there, friends):
@@ -466,7 +466,7 @@ def test_approved_minutes_keep_their_numbers(
 def test_approved_minutes_count_until_their_correction_is_sent(
     browser, make, meeting, chair, there, at
 ):
-    meeting.electorate, late = 3, make.voting_member(display_name="Alta")
+    late = make.voting_member(display_name="Alta")
     send_minutes(browser, meeting, chair)
     at(days(8))
     browser.sign_in(chair)
@@ -482,7 +482,7 @@ def test_approved_minutes_count_until_their_correction_is_sent(
 
 
 def test_sent_minutes_keep_their_numbers(browser, make, session, meeting, chair, there):
-    meeting.electorate = 3
+    make.voting_member()  # was not there
     send_minutes(browser, meeting, chair)
     change_the_statutes(make, session, meeting, there[0])
     for page in ("governance.meeting", "governance.minutes"):
