@@ -172,3 +172,20 @@ def test_a_copy_names_the_company_in_which_somebody_had_a_role(app, session, mak
     kari = make.colleague(bought, "administrator")
     merge_organisations(app, session, make, buyer, bought)
     assert [row["organisation"] for row in in_copy(app, kari, "affiliations")] == ["Bought"]
+
+
+def test_the_reason_goes_where_both_were_given_more_time(app, browser, session, make):
+    new, old = buyer_and_bought(make)
+    call = make.Call(zone="UTC")
+    browser.sign_in(make.staff("programmes"))
+    for each in (old, new):
+        given = {"organisation": each.display_name, "until": f"{make.days(9):%Y-%m-%dT12:00}"}
+        browser.send("programmes.extensions", given | {"reason": "Kari is ill."}, id=call.id)
+    make.Application(call=call, organisation=old, sent=True, state="withdrawn")
+    merge_organisations(app, session, make, new, old, same_business=True)
+    with app.app_context(), transaction():
+        assert batches.clear_batch(BY_KEY["programme_applications"], now=make.days(900)) == 1
+    session.rollback()
+    assert "Kari is ill." not in browser.get("programmes.extensions", id=call.id).text
+    left = [session.scalars(select(c)).all() for c in (DeadlineExtension.reason, AuditEvent.note)]
+    assert [texts.count("Kari is ill.") for texts in left] == [0, 0]

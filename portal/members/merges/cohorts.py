@@ -70,10 +70,9 @@ def select_not_begun(survivor: Organisation, duplicate: Organisation) -> Select[
 
 
 def select_reported_ends(organisation: Organisation) -> Select[UUID]:
-    """Select the answers that say that a company has closed or was sold."""
+    """Select the answers, also a register's, that say that a company has closed or was sold."""
     return select(FigureRequest.id).where(
         FigureRequest.organisation_id == organisation.id,
-        FigureRequest.answered_at.is_not(None),
         FigureRequest.fate.in_((CompanyFate.CLOSED, CompanyFate.SOLD)),
     )
 

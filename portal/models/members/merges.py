@@ -169,10 +169,21 @@ def was_taken_over() -> ColumnElement[bool]:
     return Organisation.merged_into_id.is_not(None) & Organisation.number.is_not(None)
 
 
+def successor_of(organisation_id: SQLColumnExpression[UUID]) -> ScalarSelect[UUID | None]:
+    """Select the company as which a business goes on under a new number, if it does."""
+    kept = select(MergeRecord.kept_organisation_id).where(
+        MergeRecord.lost_organisation_id == organisation_id,
+        MergeRecord.state == MergeState.DONE,
+        MergeRecord.same_business,
+    )
+    return kept.correlate_except(MergeRecord).scalar_subquery()
+
+
 def counted_as() -> ColumnElement[UUID]:
     """Return the company that an organisation's past counts for: a duplicate's for the one kept."""
     kept_id = func.coalesce(Organisation.merged_into_id, Organisation.id)
-    return case((was_taken_over(), Organisation.id), else_=kept_id)
+    own_id = func.coalesce(successor_of(Organisation.id), Organisation.id)
+    return case((was_taken_over(), own_id), else_=kept_id)
 
 
 def have_own_numbers(survivor: Organisation, duplicate: Organisation) -> bool:

@@ -114,19 +114,18 @@ def select_extensions(keys: Sequence[UUID]) -> Select[UUID]:
     to_call = select(Application.id).where(Application.call_id == DeadlineExtension.call_id)
     cleared = to_call.where(Application.id.in_(keys), had_extension(Application.organisation_id))
     uncleared = to_call.where(
-        Application.organisation_id == DeadlineExtension.organisation_id,
-        Application.cleared_at.is_(None),
+        had_extension(Application.organisation_id), Application.cleared_at.is_(None)
     )
     return select(DeadlineExtension.id).where(cleared.exists(), ~uncleared.exists())
 
 
 def had_extension(organisation_id: SQLColumnExpression[UUID | None]) -> ColumnElement[bool]:
-    """Return what is true of an extension's company, and of those merged into it: it moves."""
+    """Return what is true of an extension's company, and of those that it was merged with."""
     holder_id = DeadlineExtension.organisation_id
     merged = select(Organisation.id).where(Organisation.merged_into_id == holder_id)
-    return (organisation_id == holder_id) | organisation_id.in_(
-        merged.correlate_except(Organisation)
-    )
+    kept = select(Organisation.merged_into_id).where(Organisation.id == holder_id)
+    others = (organisation_id.in_(each.correlate_except(Organisation)) for each in (merged, kept))
+    return or_(organisation_id == holder_id, *others)
 
 
 def is_about_extension(extended: Sequence[UUID]) -> ColumnElement[bool]:

@@ -6,16 +6,18 @@ import pytest
 from sqlalchemy import select
 
 from portal.core import clock
+from portal.excellence.assessments.queries.results import results_by_year
 from portal.members.privacy.retention.programme_results import remove_figures
 from portal.models import FigureRequest, OutgoingMail
 from portal.platform.database import transaction
 from portal.programmes import jobs
 from tests.feature.governance.merges import BOUGHT, BUYER, buyer_and_bought, merge_organisations
-from tests.feature.programmes.figures.request_steps import newest_link
+from tests.feature.programmes.figures.request_steps import newest_link, record
 from tests.feature.programmes.figures.test_portfolio import cells
 from tests.feature.programmes.report_data import made, make_year
 from tests.feature.programmes.test_cohorts_after_merges import follow_links
 from tests.feature.programmes.test_funder_copies import hand_over, workbook_of
+from tests.feature.programmes.test_funder_reports import numbers
 
 pytestmark = pytest.mark.both_databases
 
@@ -398,3 +400,34 @@ def test_what_the_register_told_of_the_bought_is_not_the_buyers_start(
     tell(place, "during", date(2026, 2, 1), 400), tell(place, "end", date(2026, 8, 31), 410)
     before, now = reported()
     assert now - before == 10
+
+
+def test_under_two_numbers_in_one_cohort_it_is_one_company_and_none_was_terminated(
+    app, browser, session, make, at, programme, running, take_over
+):
+    new, place = running
+    joined_on = date(2025, 9, 1)
+    make.Participation(cohort=place.cohort, organisation=new, state="active", joined_on=joined_on)
+    take_over(new, place.organisation, same_business=True)
+    at(datetime(2026, 1, 10, 9, tzinfo=UTC))
+    browser.sign_in(make.staff("programmes"))
+    told = numbers(made(app, browser, session, programme))
+    assert [told[f"companies.{key}"] for key in ("took_part", "ended", "terminated")] == [1, 0, 0]
+    with app.test_request_context():
+        assert dict(results_by_year(date(2026, 1, 10))["rows"])["programmes"][0] == 1
+
+
+def test_the_preview_counts_that_the_register_called_the_old_number_closed(
+    app, session, make, at, figure, graduate, take_over, ask_on
+):
+    new, old = buyer_and_bought(make)
+    make.colleague(old, "administrator")
+    graduate(old, 2024, 2, 3)
+    ask_on(2025, 9, 1)
+    session.add(record(old, datetime(2025, 10, 1, tzinfo=UTC), deleted_on=date(2025, 8, 1)))
+    at(datetime(2025, 10, 20, 9, tzinfo=UTC))
+    session.commit()
+    with app.app_context():
+        jobs.look_figures_up()
+    assert session.scalars(select(FigureRequest.id).filter_by(fate="closed")).one()
+    assert take_over(new, old, same_business=True)["said_closed"] == 1
