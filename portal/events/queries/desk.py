@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
+from uuid import UUID
 
 from sqlalchemy import ColumnElement, ScalarSelect, and_, case, exists, false, func, or_, select
 from sqlalchemy.orm import contains_eager
@@ -101,18 +102,34 @@ def may_need_staff(*, now: datetime) -> ColumnElement[bool]:
 
 
 def can_offer() -> ColumnElement[bool]:
-    """Return the condition for an event where somebody waits for a ticket with no full quota."""
+    """Return the condition for an event where somebody is next for a ticket with no full quota."""
     is_full = exists().where(
         ticket_quota.c.ticket_id == TicketType.id,
         ticket_quota.c.quota_id == Quota.id,
         Quota.held >= Quota.size,
     )
-    is_awaited = exists().where(
-        Delegate.event_id == TicketType.event_id,
-        Delegate.state == DelegateState.WAITLISTED,
-        Delegate.ticket_id == TicketType.id,
+    is_next = next_ticket_id() == TicketType.id
+    return exists().where(TicketType.event_id == Event.id, ~is_full, is_next)
+
+
+def next_ticket_id() -> ScalarSelect[UUID]:
+    """Select the ticket of whoever has waited longest for a quota of the enclosing ticket."""
+    own, others = ticket_quota.alias(), ticket_quota.alias()
+    sharing = (
+        select(others.c.ticket_id)
+        .join(own, own.c.quota_id == others.c.quota_id)
+        .where(own.c.ticket_id == TicketType.id)
+        .correlate(TicketType)
     )
-    return exists().where(TicketType.event_id == Event.id, ~is_full, is_awaited)
+    return (
+        select(Delegate.ticket_id)
+        .where(Delegate.event_id == TicketType.event_id, Delegate.ticket_id.in_(sharing))
+        .where(Delegate.state == DelegateState.WAITLISTED)
+        .order_by(Delegate.waiting_number)
+        .limit(1)
+        .correlate(TicketType)
+        .scalar_subquery()
+    )
 
 
 def former_member_names(*, now: datetime) -> ScalarSelect[str]:

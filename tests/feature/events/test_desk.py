@@ -173,3 +173,19 @@ def test_an_approval_is_asked_for_however_many_events_come_first(browser, make, 
     make.delegate(ticket, "requested")
     browser.sign_in(make.staff("events"), now=NOW)
     assert "To approve for IBC: 1" in lines(browser)
+
+
+@pytest.mark.both_databases
+def test_the_desk_calls_no_place_free_that_cannot_be_offered(browser, make):
+    event = make.Event(title_en="IBC", promotion_paused=True)
+    with_dinner = make.ticket(event, 5, 1)
+    day_only = make.TicketType(event=event, quotas=with_dinner.quotas[:1])
+    diner = make.delegate(with_dinner)
+    waiting = [make.delegate(each, "waitlisted") for each in (with_dinner, day_only)]
+    browser.sign_in(make.staff("events"))
+    for each in waiting:
+        browser.send("events.offer", id=each.id, expect=409)
+    desk = browser.get("site.desk").main.text
+    assert ("Waiting for a place" in desk, "A place is free" in desk) == (True, False)
+    browser.send("events.withdraw", id=diner.id)
+    assert "A place is free" in browser.get("site.desk").main.text
