@@ -121,7 +121,8 @@ def select_due(*, now: datetime) -> TaskQuery:
         .join(Membership, Membership.id == MembershipPeriod.membership_id)
         .where(
             MembershipPeriod.to_on > today - cluster.grace(),
-            MembershipPeriod.to_on <= today + SOON,
+            MembershipPeriod.to_on <= today + SOON + timedelta(days=1),
+            MembershipPeriod.year_from_on <= today,
             or_(Membership.ends_on.is_(None), seconds_left > cluster.grace().total_seconds()),
             not_suspended(today),
             ~renewed,

@@ -217,7 +217,8 @@ def status_letters(
         until = day_before(lapses) if is_due else months_after(lapses, months)
         if turn is Turn.OVER and row.ends_on:
             until = day_before(row.ends_on)
-        is_too_late = turn is Turn.LAPSED and until < today  # as after a long suspension
+        # As after a long suspension, or where the membership has a last day.
+        is_too_late = turn is Turn.LAPSED and (until < today or row.ends_on is not None)
         has_asked = row.id in with_request and turn in (Turn.RENEWAL_DUE, Turn.LAPSED)
         for person in hear.get(row.organisation_id, ()):
             yield memberships_mails.status_changed(

@@ -5,7 +5,7 @@ from functools import partial
 
 import pytest
 
-from portal.members.memberships.jobs import look_after_applications
+from portal.members.memberships.jobs import announce_status_changes, look_after_applications
 from portal.members.memberships.service import lapse_reminders
 
 
@@ -83,3 +83,24 @@ def test_who_renews_a_lapsed_member_reads_what_its_first_day_does(
     browser.sign_in(make.staff("membership"))
     page = browser.get("members.renew", slug=row.organisation.slug)
     assert ("This membership has lapsed" in page.text) is has_lapsed
+
+
+def test_a_lapse_under_notice_promises_no_return_that_the_page_denies(
+    browser, make, member, run_job_on, time_machine, letters
+):
+    time_machine.move_to("2026-12-15T09:00:00+01:00", tick=False)
+    make.MembershipTerms(resignation="notice", notice_months=3)
+    row = member(("2026-01-01", "2027-01-01"))
+    rep, where = make.colleague(row.organisation, "representative"), {"slug": row.organisation.slug}
+    browser.sign_in(rep)
+    browser.fill("members.resign", {"why": "We move.", "sure": "y"}, **where)
+    assert row.ends_on == date(2027, 3, 15)
+    run_job_on(announce_status_changes, "2027-03-02")
+    browser.sign_in(rep)
+    assert "gets a new number" in browser.get("members.membership", **where).text
+    written = " ".join(" ".join(each.text for each in letters(rep.email)).split())
+    assert "has lapsed" in written
+    run_job_on(announce_status_changes, "2027-03-20")
+    browser.sign_in(make.staff("membership"))
+    browser.get("members.renew", expect=404, **where)
+    assert "with the same number" not in written

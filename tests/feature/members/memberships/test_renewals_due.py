@@ -3,6 +3,9 @@
 from datetime import date
 
 import pytest
+from sqlalchemy import select
+
+from portal.models import RenewalRun
 
 
 @pytest.fixture(autouse=True)
@@ -40,3 +43,32 @@ def test_nobody_is_asked_where_all_are_renewed(make, member, browser):
     member(("2026-01-01", "2027-01-01"), ("2027-01-01", "2028-01-01"))
     browser.sign_in(make.staff("membership"))
     assert not any("Renew" in line for line in lines(browser))
+
+
+def proposed_run(browser, session, work):
+    browser.fill("members.new_renewals", {})
+    work()
+    return browser.get("members.renewal_run", id=session.scalar(select(RenewalRun.id))).text
+
+
+def test_the_desk_and_the_proposed_run_look_equally_far(
+    browser, session, make, member, work, time_machine
+):
+    time_machine.move_to("2026-11-19T09:00:00+01:00", tick=False)
+    member(("2025-12-01", "2026-12-01"))
+    for _each in range(2):
+        member(("2026-01-01", "2027-01-01"))
+    browser.sign_in(make.staff("membership"))
+    [line] = [each for each in lines(browser) if "Renew" in each]
+    assert "Renew 3 members" in proposed_run(browser, session, work)
+    assert "Renew 3 memberships" in line
+
+
+def test_the_desk_counts_no_period_that_a_run_does_not_find(
+    browser, session, make, member, work, time_machine
+):
+    time_machine.move_to("2026-12-10T09:00:00+01:00", tick=False)
+    member(("2025-12-16", "2026-12-16"), ("2026-12-16", "2027-01-01"))  # a bridge to the new year
+    browser.sign_in(make.staff("membership"))
+    assert "There is nothing to renew" in proposed_run(browser, session, work)
+    assert not [each for each in lines(browser) if "Renew" in each]
