@@ -16,6 +16,7 @@ from portal.programmes.queries import (
     milestones as milestone_queries,
     offers as offer_queries,
     owed_figures,
+    owed_reviews,
     register_lookups,
     reviews as review_queries,
 )
@@ -87,7 +88,7 @@ def remind_of_reviews() -> None:
     """Remind reviewers of what is due soon."""
     now = clock.now()
     with transaction(writing=False):
-        due = review_queries.reviewers_to_remind(now=now, within=review_queries.REMINDERS[-1][1])
+        due = owed_reviews.reviewers_to_remind(now=now, within=owed_reviews.REMINDERS[-1][1])
     find = review_queries.any_reviewer
     jobs.for_each(due, lambda id: assignment.remind_reviewer(find(id), now=now))
 

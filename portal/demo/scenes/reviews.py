@@ -11,7 +11,7 @@ from portal.extensions import db
 from portal.models import CallStage, CommentRule, Review, Reviewer, StageKind
 from portal.platform.invitees import InvitedPerson
 from portal.programmes.queries import assignment as pools
-from portal.programmes.queries.reviews import REMINDERS
+from portal.programmes.queries.owed_reviews import REMINDERS
 from portal.programmes.queries.stages import stages
 from portal.programmes.rules.assignment import propose_assignment
 from portal.programmes.service import (

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
+from uuid import UUID
 from zoneinfo import ZoneInfo
 
 from babel.dates import format_date
@@ -63,7 +64,15 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterable[DeskItem]:
     """Return what calls want of the programme team: one statement."""
     if not policy.runs_programmes(actor):
         return []
-    return [line for row in queries.calls_with_tasks(actor) for line in call_lines(row, now=now)]
+    rows = queries.calls_with_tasks(actor)
+    waiting: dict[UUID, list[ResultRow]] = {}  # the calls of a cohort share one waiting list
+    for row in rows:
+        if row.waiting:
+            waiting.setdefault(row.cohort_id, []).append(row)
+    return [
+        *(line for row in rows for line in call_lines(row, now=now)),
+        *(line for calls in waiting.values() for line in free_place_lines(calls, now=now)),
+    ]
 
 
 def call_lines(row: ResultRow, *, now: datetime) -> Iterator[DeskItem]:
@@ -78,14 +87,19 @@ def call_lines(row: ResultRow, *, now: datetime) -> Iterator[DeskItem]:
         if number:
             to = (endpoint, {"id": row.id, **args})
             yield call_line(row, words, number, to=to, waits=closed)
+
+
+def free_place_lines(calls: Sequence[ResultRow], *, now: datetime) -> Iterator[DeskItem]:
+    """Return the line about a free place in the cohort of some calls whose applicants wait."""
+    row, waiting = calls[0], sum(each.waiting for each in calls)
     over = row.cohort_state in {CohortState.COMPLETED, CohortState.CANCELLED}
     over = over or row.ends_on < language.day_of(now, row.zone)
-    if row.free > 0 and row.waiting and not over:
+    if row.free > 0 and not over:
         yield DeskItem(
             title=Sentence(OFFER[0]),
             why=Sentence(
                 OFFER[1],
-                sentence_values(row) | {"free": row.free, "waiting": capped_count(row.waiting)},
+                sentence_values(row) | {"free": row.free, "waiting": capped_count(waiting)},
             ),
             endpoint="programmes.cohort",
             values={"id": row.cohort_id, "_anchor": "waiting"},

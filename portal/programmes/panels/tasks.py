@@ -50,7 +50,7 @@ from portal.programmes.queries.mentors_on_desk import (
 from portal.programmes.queries.messages import select_waiting_messages
 from portal.programmes.queries.milestones import select_milestones_on_desk
 from portal.programmes.queries.owed_figures import select_own_requests, select_unread_figures
-from portal.programmes.queries.reviews import select_owed_reviews
+from portal.programmes.queries.owed_reviews import select_owed_reviews
 from portal.programmes.queries.support import (
     select_agreements_to_sign,
     select_places_without_history,

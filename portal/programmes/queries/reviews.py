@@ -2,10 +2,9 @@
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from datetime import datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, and_, case, func, or_, select
+from sqlalchemy import ColumnElement, and_, func, or_, select
 from sqlalchemy.orm import aliased, joinedload, selectinload
 from sqlalchemy.orm.interfaces import ORMOption
 
@@ -13,12 +12,10 @@ from portal.core.errors import Missing, require_found
 from portal.extensions import db
 from portal.models import (
     Actor,
-    AnySelect,
     Application,
     ApplicationState,
     Call,
     CallStage,
-    CallState,
     ConflictKind,
     ConflictOfInterest,
     ConflictState,
@@ -27,7 +24,6 @@ from portal.models import (
     Person,
     PersonState,
     Question,
-    Reminder,
     ResultRow,
     Review,
     Reviewer,
@@ -50,8 +46,6 @@ from portal.programmes.rules.stages import PLANNED
 MOST = 500
 #: A reviewer's page shows so many stages, the latest, each with all its reviews.
 MOST_STAGES = 50
-#: How long before they are due reviewers are reminded, and by which name.
-REMINDERS = (("reviews-day", timedelta(days=1)), ("reviews-week", timedelta(days=5)))
 
 
 def reviewer(id: UUID, *, actor: Actor) -> Reviewer:
@@ -390,22 +384,6 @@ def number_of(review: Review) -> int:
     return db.session.scalar(statement) or 1
 
 
-def reviewers_to_remind(*, now: datetime, within: timedelta) -> Sequence[UUID]:
-    """Return those who owe reviews that are due soon and were not reminded of it, for jobs."""
-    rule = case(*((CallStage.reviews_due_at <= now + before, name) for name, before in REMINDERS))
-    sent = select(Reminder.id).where(Reminder.subject_id == Reviewer.id, Reminder.rule == rule)
-    owed = select(Review.id).join(Review.application).where(Review.reviewer_id == Reviewer.id)
-    statement = (
-        select(Reviewer.id)
-        .join(Reviewer.stage)
-        .where(CallStage.reviews_due_at > now, CallStage.reviews_due_at <= now + within)
-        .where(Reviewer.state == ReviewerState.READY)
-        .where(Reviewer.person.has(Person.state == PersonState.ACTIVE))
-        .where(owed.where(is_owed()).exists(), ~sent.exists())
-    )
-    return db.session.scalars(statement.order_by(Reviewer.id).limit(MOST)).all()
-
-
 def reviewers_who_owe(call_id: UUID) -> Sequence[Reviewer]:
     """Return who has applications of a call still to read, each person once."""
     owed = select(Review.id).join(Review.application).where(Review.reviewer_id == Reviewer.id)
@@ -457,40 +435,3 @@ def any_review(id: UUID, *, actor: Actor) -> Review:
     statement = Review.visible_to(actor).where(Review.id == id)
     whole = (joinedload(Review.application), joinedload(Review.reviewer))
     return require_found(db.session.scalar(statement.options(*whole)))
-
-
-def select_owed_reviews(actor: Actor, *, now: datetime) -> AnySelect:
-    """Select the stages in which somebody is asked to read, will, has to, or may change reviews."""
-    unread = (
-        select(func.count(Review.id))
-        .join(Review.application)
-        .where(Review.reviewer_id == Reviewer.id, is_owed())
-        .correlate(Reviewer)
-        .scalar_subquery()
-    )
-    changeable = (
-        select(Review.id)
-        .join(Review.application)
-        .where(Review.reviewer_id == Reviewer.id, Review.state == ReviewState.SUBMITTED)
-        .where(Reviewer.state == ReviewerState.READY, is_changeable())
-        .correlate(Reviewer)
-        .exists()
-    )
-    stands_by = and_(
-        Reviewer.state == ReviewerState.READY,
-        or_(CallStage.reviews_due_at.is_(None), CallStage.reviews_due_at > now),
-        ~select(Review.id).where(Review.reviewer_id == Reviewer.id).correlate(Reviewer).exists(),
-    )
-    return (
-        select(
-            Reviewer.id, Reviewer.created_at, CallStage.reviews_due_at, Call.title_en,
-            Call.title_nb, unread.label("unread"), changeable.label("changeable"),
-            stands_by.label("stands_by"),
-        )
-        .join(Reviewer.stage)
-        .join(CallStage.call)
-        .where(Reviewer.person_id == actor.id, Call.state == CallState.PUBLISHED)
-        .where(or_(Reviewer.state == ReviewerState.INVITED, unread > 0, changeable, stands_by))
-        .order_by(Reviewer.id)
-        .limit(20)
-    )  # fmt: skip

@@ -31,7 +31,7 @@ from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.mails import reviews as letters
 from portal.programmes.queries import assignment as queries, reviews as review_queries
 from portal.programmes.queries.assignment import DetectedTie
-from portal.programmes.queries.reviews import REMINDERS
+from portal.programmes.queries.owed_reviews import REMINDERS, count_readable
 from portal.programmes.rules import assignment as rules
 from portal.programmes.rules.applications import reminder_of
 from portal.programmes.service import reviews
@@ -172,7 +172,7 @@ def remind_reviewer(reviewer: Reviewer, *, now: datetime) -> bool:
     lock(reviewer)
     due = reviewer.stage.reviews_due_at
     name = reminder_of(due, REMINDERS, now=now) if due else None
-    unread = review_queries.count_owed(reviewer)
+    unread = count_readable(reviewer)
     if name is None or not unread or was_reminded(reviewer.id, name):
         return False
     db.session.add(Reminder(subject_id=reviewer.id, rule=name, sent_at=now))

@@ -20,7 +20,6 @@ from portal.models import (
     Reviewer,
     ReviewerState,
     ReviewerTie,
-    ReviewState,
     Tag,
 )
 from portal.platform import audit, invitees, mail
@@ -35,6 +34,7 @@ from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.mails import reviews as letters
 from portal.programmes.queries import reviews as queries
 from portal.programmes.queries.assignment import select_competitors
+from portal.programmes.queries.owed_reviews import count_readable
 from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.rules import stages as stage_rules
 from portal.programmes.service import conflicts, reviews
@@ -187,10 +187,10 @@ def remind_all(stage: CallStage, *, actor: Actor, now: datetime) -> int:
     if reason := stage_rules.not_planned(stage.call):
         raise Refused(reason)
     lock(stage)
-    rule, progress = f"asked-{today(now=now)}", queries.progress(stage)
+    rule = f"asked-{today(now=now)}"
     reminded = 0
     for reviewer in queries.reviewers(stage):
-        unread = progress.get((reviewer.id, ReviewState.ASSIGNED), 0)
+        unread = count_readable(reviewer)
         is_invited = reviewer.state is ReviewerState.INVITED
         can_sign_in = reviewer.person.state is PersonState.ACTIVE
         if not (can_sign_in and (unread or is_invited)) or was_reminded(reviewer.id, rule):

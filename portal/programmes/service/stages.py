@@ -26,7 +26,8 @@ from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes.audit_actions import ProgrammeAction
 from portal.programmes.queries import stages as queries
-from portal.programmes.queries.reviews import REMINDERS, reviewers
+from portal.programmes.queries.owed_reviews import REMINDERS
+from portal.programmes.queries.reviews import reviewers
 from portal.programmes.rules import stages as rules
 from portal.programmes.service import positions
 from portal.programmes.service.deadlines import announcing_later_answers
