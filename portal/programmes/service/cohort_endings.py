@@ -168,10 +168,12 @@ def end_participation(
             why = quote_reason(reason, texts)
             mail.queue(*letters.company_finished(participation, people, reason=why))
     elif participation.id in plan.leavers:
-        cohorts.leave_cohort(participation, reason=reason, by_language=texts, actor=actor, now=now)
+        cohorts.leave_cohort(
+            participation, reason=reason, by_language=texts, alone=False, actor=actor, now=now
+        )
     else:
         cohorts.terminate_participation(
-            participation, reason=reason, by_language=texts, actor=actor, now=now
+            participation, reason=reason, by_language=texts, alone=False, actor=actor, now=now
         )
 
 

@@ -293,9 +293,10 @@ def leave_cohort(
     actor: Actor,
     now: datetime,
     by_language: Bilingual | None = None,
+    alone: bool = True,
 ) -> None:
     """Let a company leave before the end. Its place is free for another."""
-    end_participation(participation, "leave", reason=reason, actor=actor, now=now)
+    end_participation(participation, "leave", reason=reason, alone=alone, actor=actor, now=now)
     participation.save_reason(by_language)
     if not policy.guides_company(actor, participation):
         mail.queue(
@@ -314,9 +315,10 @@ def terminate_participation(
     actor: Actor,
     now: datetime,
     by_language: Bilingual | None = None,
+    alone: bool = True,
 ) -> None:
     """End a company's participation, and say why. Its place is free for another."""
-    end_participation(participation, "terminate", reason=reason, actor=actor, now=now)
+    end_participation(participation, "terminate", reason=reason, alone=alone, actor=actor, now=now)
     participation.save_reason(by_language)
     notify_company(participation, now=now)
 
@@ -365,10 +367,7 @@ def return_to_waiting_list(
     """End the part of a company that was taken in by mistake. It waits again, where it waited."""
     lock_organisation(participation.organisation_id)
     waited = queries.lock_applications_that_waited(participation)
-    has_begun = participation.state is not ParticipationState.ONBOARDING
-    end_participation(participation, "terminate", reason=reason, actor=actor, now=now)
-    if not has_begun:
-        withdraw_after(date.min, participation, actor=actor, now=now)
+    end_participation(participation, "terminate", reason=reason, alone=True, actor=actor, now=now)
     came_by = participation.application
     if came_by is None or came_by not in waited:
         raise Refused(NO_PLACE_KEPT)
@@ -393,9 +392,18 @@ def wait_again(application: Application, *, actor: Actor, now: datetime) -> None
 
 
 def end_participation(
-    participation: Participation, name: str, *, reason: str, actor: Actor, now: datetime
+    participation: Participation,
+    name: str,
+    *,
+    reason: str,
+    alone: bool = False,
+    actor: Actor,
+    now: datetime,
 ) -> None:
-    """End a participation early, and release its place and its held aid."""
+    """End a participation early, and release its place and its held aid.
+
+    One that goes `alone` before it began owes no figures; where its cohort ends, staff say so.
+    """
     lock(participation)
     with calendars_follow(participation.cohort, now=now):
         with db.session.no_autoflush:  # constraints hold only after all changes
@@ -404,6 +412,8 @@ def end_participation(
             participation.reason = reason
         db.session.flush()
         places.give_back(participation.cohort_id)
+    if alone and step.before is ParticipationState.ONBOARDING:
+        withdraw_after(date.min, participation, actor=actor, now=now)
     count_as_end(participation.left_on, Participation.id == participation.id)
     release_aid(participation)
     about = audit_context(participation, actor=actor, note=reason)

@@ -220,6 +220,8 @@ def ask_for_call_if_silent(request: FigureRequest, *, now: datetime) -> None:
     """Ask for a call, unless the company was given more time meanwhile or is known to be gone."""
     lock(request)
     is_gone = closure_figure(record_to_use(request.organisation)) is not None
+    if place := request.participation:
+        is_gone |= queries.end_reported_elsewhere(place) is CompanyFate.CLOSED
     if times.is_silent(request, today=today(now=now)) and not is_gone:
         ask_for_call(request, now=now)
 
