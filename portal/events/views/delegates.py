@@ -415,6 +415,8 @@ def message_delegates(event: Event, form: MessageForm) -> ResponseReturnValue:
         event, form.ids.data, **words, actor=current_actor(), now=request_time()
     )
     flash(ngettext("%(num)s e-mail is on its way.", "%(num)s e-mails are on their way.", number))
+    chosen = (Delegate.event_id == event.id, Delegate.id.in_(form.ids.data))
+    warn_of_unreached(names_not_reached(*chosen))
     filters = DelegateFilter.of(request.args)
     if rest := not_listed(event, form, filters):
         return message_to_rest(event, after_listed(form, filters), rest=rest)

@@ -27,6 +27,7 @@ from portal.models import (
     RegisterMark,
     StaffRole,
 )
+from portal.models.members.addresses import is_reachable
 from portal.platform.auth.roles import select_staff_ids
 from portal.platform.paging import Order, PageOfRows, page
 from portal.platform.spreadsheets import LOOKED_AT, Rows
@@ -172,6 +173,7 @@ def select_uninvited() -> Select[Person]:
         Person.last_signed_in_at.is_(None),
         Person.invited_at.is_(None),
         Person.state == PersonState.ACTIVE,
+        is_reachable(),
         belongs,
     )
 

@@ -182,13 +182,13 @@ def release_reviewer(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None
     audit_reviewer(ReviewAction.RELEASED, reviewer, actor=actor, now=now)
 
 
-def remind_all(stage: CallStage, *, actor: Actor, now: datetime) -> int:
-    """Write to everybody who owes an answer or reviews, once a day; return to how many."""
+def remind_all(stage: CallStage, *, actor: Actor, now: datetime) -> list[str]:
+    """Write to everybody who owes an answer or reviews, once a day; return their addresses."""
     if reason := stage_rules.not_planned(stage.call):
         raise Refused(reason)
     lock(stage)
     rule = f"asked-{today(now=now)}"
-    reminded = 0
+    reminded = []
     for reviewer in queries.reviewers(stage):
         unread = count_readable(reviewer)
         is_invited = reviewer.state is ReviewerState.INVITED
@@ -198,7 +198,7 @@ def remind_all(stage: CallStage, *, actor: Actor, now: datetime) -> int:
         db.session.add(Reminder(subject_id=reviewer.id, rule=rule, sent_at=now))
         again = letters.invitation(reviewer, link_for(reviewer, now=now)) if is_invited else None
         mail.queue(again or letters.reminder(reviewer, unread))
-        reminded += 1
+        reminded.append(reviewer.person.email)
     if reminded:
         about = AuditContext(internal=True)
         audit.record(ReviewAction.REMINDED, stage.call, actor=actor, now=now, about=about)

@@ -70,10 +70,10 @@ def invite_reviewers(stage: CallStage, invited: Mapping[str, Sequence[InvitedPer
 @allows(policy.manages_programme, on=stage_queries.stage)
 def remind_reviewers(stage: CallStage) -> ResponseReturnValue:
     """Write to everybody who owes an answer or reviews."""
-    number = service.remind_all(stage, actor=current_actor(), now=request_time())
-    if number:
+    addresses = service.remind_all(stage, actor=current_actor(), now=request_time())
+    if number := len(addresses):
         text = ngettext("We wrote to %(num)s reviewer.", "We wrote to %(num)s reviewers.", number)
-        flash(text, "good")
+        flash_people_notified(addresses, text)
     else:
         flash(_("Whoever owes something was reminded today already, or cannot sign in."))
     return redirect(url_for(".reviewers", id=stage.id))

@@ -386,3 +386,19 @@ def test_a_list_that_demotes_another_members_deputy_releases_them_without_a_lett
     browser.sign_in(kim)
     answer = {"chosen": str(ballot.options[0].id)}
     browser.send("governance.cast_vote", answer, expect=status, **vote)
+
+
+def test_the_preview_counts_no_lapsed_member_as_one_without_a_representative(
+    browser, session, make, work
+):
+    browser.sign_in(make.staff("administrator"))
+    make.MembershipTier(code="gold")
+    span = [f"{days(each):%Y-%m-%d}" for each in (-800, -436)]
+    content = csv(["Bedrift", "Medlemskap", "Fra", "Til"], ["Fjord", "gold", *span])
+    row = checked(browser, session, work, content)
+    warns = "nobody who can act for it" in browser.get("members.member_import", id=row.id).text
+    browser.press("members.member_import", "Write", id=row.id)
+    work()
+    assert "Fjord" in browser.get("members.staff_organisations").main.text
+    listed = browser.get("members.staff_organisations", show="unrepresented").select("tbody tr")
+    assert (warns, len(listed)) == (False, 0)

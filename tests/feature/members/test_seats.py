@@ -135,3 +135,12 @@ def test_a_change_of_kind_is_not_taken_back_once_more_people_belong(browser, mak
     back = "Take the change of kind back"
     page = browser.press("members.membership", back, expect=409, slug=small.slug)
     assert "for 2 people, and 3 belong" in page.main.text
+
+
+def test_no_invitation_is_sent_again_while_all_places_are_taken(browser, make):
+    firm = make.MembershipPeriod(tier=make.MembershipTier(seats=1)).membership.organisation
+    boss = make.colleague(firm)
+    make.Invitation(organisation=firm, invited_by=boss)
+    browser.sign_in(boss)
+    page = browser.press("members.people", "Send again", slug=firm.slug, expect=409)
+    assert "No place is free" in page.text

@@ -9,10 +9,11 @@ from portal.governance.bodies import policy
 from portal.governance.bodies.forms import EditBodyForm, LetterForm, NewBodyForm
 from portal.governance.bodies.panels import of_body
 from portal.governance.bodies.queries import bodies as queries
-from portal.governance.bodies.queries.seats import has_people
+from portal.governance.bodies.queries.seats import has_people, people_to_write_to
 from portal.governance.bodies.rules import why_gone
 from portal.governance.bodies.service import bodies as service, letters
 from portal.models import Actor, Body, BodyKind
+from portal.platform.mail import names_not_reached
 from portal.web.access import (
     allows,
     current_actor,
@@ -22,6 +23,7 @@ from portal.web.access import (
     sees,
     signed_in,
 )
+from portal.web.flashes import warn_of_unreached
 
 
 @bp.get("/boards")
@@ -139,4 +141,7 @@ def write_to_body(body: Body, form: LetterForm) -> ResponseReturnValue:
     words = (form.subject.data or "", form.text.data or "")
     number = letters.write_to_all(body, *words, actor=current_actor(), now=request_time())
     flash(ngettext("Sent to %(num)s person.", "Sent to %(num)s people.", number), "good")
+    if body.kind is not BodyKind.ASSEMBLY:  # whose people may hide their names
+        people = people_to_write_to(body, now=request_time())
+        warn_of_unreached(names_not_reached([each.email for each in people]))
     return redirect(url_for(".body", slug=body.slug))

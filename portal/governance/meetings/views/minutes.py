@@ -34,6 +34,7 @@ from portal.models import (
     Resolution,
 )
 from portal.web.access import allows, current_actor, request_time, sees
+from portal.web.flashes import flash_people_notified
 
 
 @bp.route("/boards/items/<uuid:id>/minutes", methods=["GET", "POST"])
@@ -194,7 +195,9 @@ def ask_correction(meeting: BodyMeeting, form: CorrectionForm) -> ResponseReturn
         return form.page("governance/meetings/correction.html", meeting=meeting, closed=closed)
     text, actor = form.correction.data or "", current_actor()
     service.ask_correction(meeting, text, actor=actor, now=request_time())
-    flash(_("Those who lead the body are told."), "good")
+    leaders = meeting_queries.people_who_lead(meeting, now=request_time())
+    others = [each.email for each in leaders if each.id != actor.id]
+    flash_people_notified(others, _("Those who lead the body are told.") if others else _("Saved."))
     return redirect(url_for("governance.minutes", id=meeting.id))
 
 

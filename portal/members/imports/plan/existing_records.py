@@ -35,7 +35,7 @@ from portal.models import (
     ResultRow,
 )
 from portal.models.members.registration_numbers import stored_number_key
-from portal.platform.cluster import today
+from portal.platform.cluster import grace, today
 from portal.platform.organisations import MERGE_REASON
 
 #: The roles of those who can act for an organisation.
@@ -90,7 +90,9 @@ class OrganisationRecord:
     def has_nobody(self, today: date) -> bool:
         """Tell that it is a member, also under notice, for which no account could act."""
         is_under_notice = any(end > today for end in self.endings)
-        return (self.is_member or is_under_notice) and self.acting.keys() <= self.blocked
+        has_lapsed = all(each.to_on <= today - grace() for each in self.periods)
+        counts = (self.is_member or is_under_notice) and not has_lapsed
+        return counts and self.acting.keys() <= self.blocked
 
     def was_left_by(self, address: str) -> bool:
         """Tell whether somebody belonged to it, and does not any more."""

@@ -19,6 +19,7 @@ from portal.models import (
     Succession,
     SuccessionCause,
 )
+from portal.models.members.addresses import is_reachable
 from portal.platform.organisations import MOST_PEOPLE
 from portal.platform.paging import Order, PageOfRows, page
 
@@ -38,7 +39,7 @@ def succession(slug: str, id: UUID, *, actor: Actor) -> Succession:
 
 
 def colleagues(row: Succession) -> Sequence[Row[UUID, str, AffiliationRole, str]]:
-    """Return who could take over: those who belong to the organisation now.
+    """Return who could take over: those who belong to the organisation now and can be reached.
 
     Whoever lost the role and still belongs there, as after a merge of accounts, is among them.
     """
@@ -49,6 +50,7 @@ def colleagues(row: Succession) -> Sequence[Row[UUID, str, AffiliationRole, str]
             Affiliation.organisation_id == row.organisation_id,
             Affiliation.ends_at.is_(None),
             Person.state == PersonState.ACTIVE,
+            is_reachable(),
         )
         .order_by(Person.name_key, Person.id)
         .limit(MOST_COLLEAGUES)

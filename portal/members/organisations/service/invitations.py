@@ -135,6 +135,7 @@ def resend_invitation(
         raise Refused(OWN_ADDRESS)
     if is_repeat(key, row.id, now=now):
         return ""
+    seats.require_free_seat(row.organisation_id, now=now)
     if row.invited_by_id != actor.id:  # the letter would give another's words as theirs
         row.invited_by, row.message = db.session.get_one(Person, actor.id), ""
     return send_anew(row, actor=actor, now=now)

@@ -75,8 +75,9 @@ def ask_to_join(
 
 
 def announce_request(row: JoinRequest, *, now: datetime) -> None:
-    """Write to the organisation's administrators, or to staff where it has none."""
-    readers = affiliations.administrators_of(row.organisation_id)
+    """Write to the organisation's administrators, or to staff where letters reach none."""
+    administrators = affiliations.administrators_of(row.organisation_id)
+    readers = [each for each in administrators if not mail.is_unreachable(each.email)]
     readers = readers or people_who_work_on(StaffRole.MEMBERSHIP, but=row.person_id, now=now)
     mail.queue(*organisations.asked_to_join(row, readers))
 

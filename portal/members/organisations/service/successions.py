@@ -145,9 +145,10 @@ def cancel_successions(
 
 
 def close_filled(row: Affiliation, *, actor: Actor, now: datetime) -> None:
-    """Close the successions that this new role fills."""
+    """Close the successions that this new role fills; somebody who is away fills none."""
     covered = COVERS[row.role]
-    if not covered:
+    is_here = (Person.id == row.person_id, Person.state == PersonState.ACTIVE, is_reachable())
+    if not covered or not db.session.scalar(select(Person.id).where(*is_here)):
         return
     statement = select(Succession).where(
         Succession.organisation_id == row.organisation_id,

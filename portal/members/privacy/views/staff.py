@@ -25,8 +25,9 @@ from portal.members.privacy.retention.rules import BY_KEY, RULES
 from portal.members.privacy.rules import outdated_count
 from portal.members.privacy.workflow import CLEARING, REQUEST
 from portal.models import Actor, Cluster, PageRevision, PrivacyRequest, RetentionRun, RunState
-from portal.platform import audit, personal_data
+from portal.platform import audit, mail, personal_data
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
+from portal.web.flashes import warn_of_unreached
 from portal.web.forms.form import Form
 
 STEPS = {
@@ -108,6 +109,8 @@ def step_privacy_request(row: PrivacyRequest, form: StepForm) -> ResponseReturnV
         return form.ask(move).page("members/privacy/step.html", row=row, move=move, closed=closed)
     STEPS[move](row, form.words.data or "", actor=current_actor(), now=request_time())
     flash(_("Saved."))
+    if move != "check":  # which sends no letter
+        warn_of_unreached(mail.names_not_reached([row.person.email]))
     return redirect(url_for(".privacy_request", id=row.id))
 
 
@@ -129,6 +132,7 @@ def erase_person(row: PrivacyRequest, form: EraseForm) -> ResponseReturnValue:
         preview=erasure_preview(row),
         obstacle=erasure.reason_against_erasure(row.person, now=now),
         has_namesake=namesakes.has_namesake(row.person),
+        unreached=mail.is_unreachable(row.person.email),
     )
 
 
