@@ -19,7 +19,9 @@ from portal.web.forms.form import Form
 class SuccessorForm(Form):
     """Choose a colleague, or invite somebody."""
 
-    successor = SelectField(_("Who takes over?"))
+    successor = SelectField(
+        _("Who takes over?"), description=_("Only colleagues whom our letters reach are listed.")
+    )
     email = EmailField(
         _("Or invite somebody by e-mail"),
         [Optional(), *ADDRESS],
