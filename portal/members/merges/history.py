@@ -23,6 +23,7 @@ from portal.models import (
     Registration,
 )
 from portal.models.members.merges import have_own_numbers
+from portal.models.programmes.figures import is_withdrawn
 from portal.platform.cluster import today
 
 Owed = aliased(FigureRequest)
@@ -68,10 +69,9 @@ def rows_that_are_over(going_on: Sequence[UUID]) -> dict[str, ColumnElement[bool
     goes on under the buyer.
     """
     has_left = Participation.left_on.is_not(None)
-    is_taken_back = Owed.withdrawn & (Owed.state == FigureRequestState.WAIVED)
     still_owed = select(Owed.id).where(
         Owed.participation_id.in_(going_on),
-        (Owed.state == FigureRequestState.OPEN) | (is_taken_back & Owed.fate.is_(None)),
+        (Owed.state == FigureRequestState.OPEN) | is_withdrawn(Owed),
         ~Owed.values.any(),
     )
     past = select(Event.id).where(Event.ends_at <= clock.now())

@@ -169,7 +169,7 @@ def was_taken_over() -> ColumnElement[bool]:
     return Organisation.merged_into_id.is_not(None) & Organisation.number.is_not(None)
 
 
-def successor_of(organisation_id: SQLColumnExpression[UUID]) -> ScalarSelect[UUID | None]:
+def continues_as(organisation_id: SQLColumnExpression[UUID]) -> ScalarSelect[UUID | None]:
     """Select the company as which a business goes on under a new number, if it does."""
     kept = select(MergeRecord.kept_organisation_id).where(
         MergeRecord.lost_organisation_id == organisation_id,
@@ -182,7 +182,7 @@ def successor_of(organisation_id: SQLColumnExpression[UUID]) -> ScalarSelect[UUI
 def counted_as() -> ColumnElement[UUID]:
     """Return the company that an organisation's past counts for: a duplicate's for the one kept."""
     kept_id = func.coalesce(Organisation.merged_into_id, Organisation.id)
-    own_id = func.coalesce(successor_of(Organisation.id), Organisation.id)
+    own_id = func.coalesce(continues_as(Organisation.id), Organisation.id)
     return case((was_taken_over(), own_id), else_=kept_id)
 
 

@@ -11,10 +11,12 @@ from sqlalchemy import (
     BigInteger,
     CheckConstraint,
     Column,
+    ColumnElement,
     ForeignKey,
     Index,
     Select,
     Table,
+    and_,
     select,
     text,
 )
@@ -229,3 +231,9 @@ class FigureValue(Row):
     def amount(self) -> Decimal | None:
         """The value as people write it."""
         return None if self.hundredths is None else Decimal(self.hundredths) / 100
+
+
+def is_withdrawn(request: type[FigureRequest] = FigureRequest) -> ColumnElement[bool]:
+    """Return what is true of a request whose cause was undone: it counts as never made."""
+    is_waived = request.state == FigureRequestState.WAIVED
+    return and_(request.withdrawn, is_waived, request.fate.is_(None))

@@ -37,13 +37,14 @@ from portal.models import (
     ResultRow,
 )
 from portal.models.programmes.cohorts import never_began
+from portal.models.programmes.figures import is_withdrawn
 from portal.models.programmes.words import TURNED_DOWN
 from portal.platform import cluster, tokens
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
 from portal.platform.organisations import is_affiliated, people_of, people_who_bind
 from portal.programmes.audit_actions import FigureAction
-from portal.programmes.queries.portfolio_scope import is_forgotten, is_withdrawn
+from portal.programmes.queries.portfolio_scope import is_forgotten
 from portal.programmes.rules import figure_times as times
 from portal.programmes.rules.figure_times import FigureTime, ParticipationPeriod
 

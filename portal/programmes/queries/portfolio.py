@@ -26,6 +26,7 @@ from portal.models import (
     ResultRow,
     requested_figure,
 )
+from portal.models.programmes.figures import is_withdrawn
 from portal.platform import cluster
 from portal.programmes.queries.figure_requests import UNANSWERED
 from portal.programmes.queries.portfolio_changes import select_starts_and_nows, start_and_now
@@ -34,7 +35,6 @@ from portal.programmes.queries.portfolio_scope import (
     is_forgotten,
     is_in_scope,
     is_of_participant,
-    is_withdrawn,
     valid_hundredths,
     valid_or_null,
 )

@@ -52,6 +52,7 @@ from portal.models import (
 )
 from portal.models.members.merges import was_taken_over
 from portal.models.programmes.cohorts import first_day_in_cohort
+from portal.models.programmes.figures import is_withdrawn
 from portal.programmes.queries.figure_requests import UNANSWERED
 from portal.programmes.queries.portfolio_scope import (
     Scope,
@@ -59,7 +60,6 @@ from portal.programmes.queries.portfolio_scope import (
     is_of_applicant,
     is_of_participant,
     is_participation_in,
-    is_withdrawn,
     select_applications,
     select_participations,
     valid_hundredths,

@@ -108,12 +108,6 @@ def is_forgotten() -> ColumnElement[bool]:
     return Application.cleared_at.is_not(None) & Application.figures_agreed_at.is_(None)
 
 
-def is_withdrawn(request: type[FigureRequest] = FigureRequest) -> ColumnElement[bool]:
-    """Return what is true of a request whose cause was undone: it counts as never made."""
-    is_waived = request.state == FigureRequestState.WAIVED
-    return and_(request.withdrawn, is_waived, request.fate.is_(None))
-
-
 def current_value(
     column: SQLColumnExpression[object], request: type[FigureRequest]
 ) -> ScalarSelect[Any]:

@@ -41,11 +41,12 @@ from portal.models import (
 )
 from portal.models.members.merges import counted_as
 from portal.models.programmes.cohorts import first_day_in_cohort, has_begun
+from portal.models.programmes.figures import is_withdrawn
 from portal.platform import language
 from portal.platform.exchange_rates import KRONER
 from portal.programmes.queries.figure_requests import UNANSWERED
 from portal.programmes.queries.offers import was_taken_in_late
-from portal.programmes.queries.portfolio_scope import is_of_participant, is_withdrawn
+from portal.programmes.queries.portfolio_scope import is_of_participant
 from portal.programmes.rules.cohorts import LEFT, OPEN_MILESTONES
 from portal.programmes.rules.figure_times import ANSWER_WITHIN
 from portal.programmes.rules.funder_reports import ReportNumber, ReportSection

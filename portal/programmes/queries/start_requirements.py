@@ -27,9 +27,9 @@ from portal.models import (
     StartRequirement,
     StartRule,
 )
+from portal.models.programmes.figures import is_withdrawn
 from portal.platform.versions import short_hash
 from portal.programmes.queries.cohorts import participation as find_participation
-from portal.programmes.queries.portfolio_scope import is_withdrawn
 
 #: Passes on a title that staff wrote; it needs no translation.
 AS_WORDED = "%(title)s"

@@ -30,6 +30,7 @@ from portal.models import (
     Reminder,
 )
 from portal.models.members.addresses import is_reachable
+from portal.models.programmes.figures import is_withdrawn
 from portal.platform import audit, cluster, language, mail
 from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
@@ -44,7 +45,6 @@ from portal.platform.reminders import was_reminded
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.mails import figures as letters
 from portal.programmes.queries import figure_requests as queries, register_lookups
-from portal.programmes.queries.portfolio_scope import is_withdrawn
 from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.queries.register_figures import record_to_use, register_figures
 from portal.programmes.rules import figure_times as times

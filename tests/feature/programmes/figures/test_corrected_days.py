@@ -7,7 +7,7 @@ from sqlalchemy import select
 
 from portal.core import clock
 from portal.models import FigureMoment, FigureRequest, FigureRequestState
-from portal.programmes.queries.portfolio_scope import is_withdrawn
+from portal.models.programmes.figures import is_withdrawn
 from tests.support.browser import data_to_submit
 
 PAGE = "programmes.correct_days"
