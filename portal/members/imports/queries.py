@@ -165,7 +165,7 @@ def refused_rows(row: MemberImport) -> Sequence[ImportRow]:
     return db.session.scalars(statement.order_by(ImportRow.number)).all()
 
 
-def select_uninvited() -> Select[Person]:
+def select_uninvited(*, reachable: bool = True) -> Select[Person]:
     """Select whom staff added to organisations, who never were here and were not invited yet."""
     belongs = exists().where(Affiliation.person_id == Person.id, Affiliation.ends_at.is_(None))
     return select(Person).where(
@@ -173,7 +173,7 @@ def select_uninvited() -> Select[Person]:
         Person.last_signed_in_at.is_(None),
         Person.invited_at.is_(None),
         Person.state == PersonState.ACTIVE,
-        is_reachable(),
+        is_reachable() if reachable else ~is_reachable(),
         belongs,
     )
 
@@ -199,6 +199,12 @@ def count_uninvited() -> int:
     """Count the people to invite, up to one more than MOST_COUNTED."""
     statement = select_uninvited().with_only_columns(Person.id).limit(MOST_COUNTED + 1)
     return db.session.scalar(select(func.count()).select_from(statement.subquery())) or 0
+
+
+def names_not_to_invite() -> Sequence[str]:
+    """Name who would be invited if their letters did not come back."""
+    names = select_uninvited(reachable=False).with_only_columns(Person.name)
+    return db.session.scalars(names.order_by(Person.name_key)).all()
 
 
 def organisation_of(person: Person) -> Organisation:

@@ -4,6 +4,7 @@ from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
+from portal.core.wording import list_names
 from portal.members.accounts import policy as accounts_policy
 from portal.members.accounts.approval_messages import first_approval_message
 from portal.members.blueprint import bp
@@ -129,8 +130,10 @@ def invite_people(form: Form) -> ResponseReturnValue:
         service.invite_people(actor=current_actor())
         flash(_("The invitations are on their way."))
         return redirect(url_for(".imports"))
+    unreached = queries.names_not_to_invite()
     return form.page(
         "members/import_invite.html",
+        unreached=list_names(unreached) if unreached else None,
         people=queries.count_uninvited(),
         most=queries.MOST_COUNTED,
         unsendable=mail.reaches_nobody(),

@@ -7,10 +7,11 @@ from portal.core import clock
 from portal.core.errors import Refused
 from portal.extensions import db
 from portal.members.organisations.service import affiliations
-from portal.models import Affiliation, AffiliationRole
+from portal.models import Affiliation, AffiliationRole, OutgoingMail
 from portal.platform import tokens
 from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
+from tests.factories.base import days
 
 NOW = clock.now()
 
@@ -144,3 +145,26 @@ def test_no_invitation_is_sent_again_while_all_places_are_taken(browser, make):
     browser.sign_in(boss)
     page = browser.press("members.people", "Send again", slug=firm.slug, expect=409)
     assert "No place is free" in page.text
+
+
+@pytest.mark.parametrize("expired", [False, True])
+def test_who_is_invited_reads_at_once_that_no_place_is_free(browser, session, make, small, expired):
+    make.Invitation(
+        organisation=small, invited_by=boss_of(session, small), token_hash=tokens.digest("key"),
+        expires_at=days(-1 if expired else 1),
+    )  # fmt: skip
+    assert "No place is free" not in browser.get("members.invitation", key="key").text
+    make.colleague(small, "member")
+    page = browser.get("members.invitation", key="key").main.text
+    assert "No place is free" in page
+    assert "Open an account" not in page
+    browser.send("members.ask_for_invitation", key="key")
+    assert not session.scalars(select(OutgoingMail)).all()
+
+
+def test_who_has_come_in_meanwhile_accepts_without_a_free_place(browser, session, make, small):
+    boss, second = boss_of(session, small), make.colleague(small, "member")
+    row = make.Invitation(organisation=small, invited_by=boss, email=second.email)
+    browser.sign_in(second)
+    browser.press("members.invitation", "Accept", key=row.id)
+    assert belong(session, small) == 2

@@ -101,6 +101,15 @@ def test_who_writes_to_a_board_reads_whom_it_misses(office, make, ola):
     assert NOT_OLA in next_page(office)
 
 
+def test_who_writes_to_the_assembly_reads_how_many_it_misses(office, make, ola):
+    assembly, member = make.Body(kind="assembly"), make.MembershipPeriod().membership.organisation
+    make.Affiliation(person=ola, organisation=member, role="representative")
+    office.fill("governance.write_to_body", {"subject": "Hi", "text": "At 7."}, slug=assembly.slug)
+    page = next_page(office)
+    assert "Our letters to 1 of them come back" in page
+    assert ola.name not in page
+
+
 def test_who_writes_to_delegates_reads_whom_it_misses(office, make, ola):
     event = make.Event()
     place = make.delegate(make.ticket(event, 2), person=ola, name=ola.name, email=ola.email)
@@ -119,8 +128,11 @@ def test_who_is_not_reached_is_not_used_up_as_invited(office, session, make, bou
     firm = make.Organisation()
     gone, here = (make.colleague(firm, verified_at=None) for _each in range(2))
     bounce(gone)
+    skipped = f"Our letters to {gone.name} come back, so they get no invitation."
+    assert skipped in office.get("members.invite_people").text
     office.send("members.invite_people")
     work()
     session.expire_all()
     assert here.invited_at
     assert gone.invited_at is None
+    assert "Nobody else waits" in office.get("members.invite_people").text

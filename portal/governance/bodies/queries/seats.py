@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, Select, exists, or_, select, union
+from sqlalchemy import ColumnElement, Row, Select, exists, func, or_, select, union
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import require_found
@@ -27,6 +27,7 @@ from portal.models import (
     WrittenState,
     seat_counts,
 )
+from portal.models.members.addresses import is_reachable
 from portal.models.members.people import is_notified
 from portal.platform.auth.roles import represents_member, select_staff_ids
 
@@ -67,6 +68,12 @@ def open_seats(body: Body, *, now: datetime) -> Sequence[BodySeat]:
 def people_to_write_to(body: Body, *, now: datetime) -> Sequence[Person]:
     """Return who sits in a body now and can be written to."""
     return db.session.scalars(select_people(body, now=now).order_by(Person.id)).all()
+
+
+def count_unreached(body: Body, *, now: datetime) -> int:
+    """Count the people in a body whose letters are known to come back."""
+    people = select_people(body, now=now).where(~is_reachable())
+    return db.session.scalars(people.with_only_columns(func.count(Person.id))).one()
 
 
 def has_people(body: Body, *, now: datetime) -> bool:

@@ -9,7 +9,7 @@ from portal.governance.bodies import policy
 from portal.governance.bodies.forms import EditBodyForm, LetterForm, NewBodyForm
 from portal.governance.bodies.panels import of_body
 from portal.governance.bodies.queries import bodies as queries
-from portal.governance.bodies.queries.seats import has_people, people_to_write_to
+from portal.governance.bodies.queries.seats import count_unreached, has_people, people_to_write_to
 from portal.governance.bodies.rules import why_gone
 from portal.governance.bodies.service import bodies as service, letters
 from portal.models import Actor, Body, BodyKind
@@ -141,7 +141,19 @@ def write_to_body(body: Body, form: LetterForm) -> ResponseReturnValue:
     words = (form.subject.data or "", form.text.data or "")
     number = letters.write_to_all(body, *words, actor=current_actor(), now=request_time())
     flash(ngettext("Sent to %(num)s person.", "Sent to %(num)s people.", number), "good")
-    if body.kind is not BodyKind.ASSEMBLY:  # whose people may hide their names
+    warn_of_unreached_readers(body)
+    return redirect(url_for(".body", slug=body.slug))
+
+
+def warn_of_unreached_readers(body: Body) -> None:
+    """Name whom a letter misses. The members' people may hide their names, so they are counted."""
+    if body.kind is not BodyKind.ASSEMBLY:
         people = people_to_write_to(body, now=request_time())
         warn_of_unreached(names_not_reached([each.email for each in people]))
-    return redirect(url_for(".body", slug=body.slug))
+    elif number := count_unreached(body, now=request_time()):
+        text = _(
+            "Our letters to %(number)s of them come back. Membership staff can look up whose"
+            " letters do.",
+            number=number,
+        )
+        flash(text, "warning")

@@ -32,11 +32,9 @@ from portal.models import (
     MemberAttendance,
     Membership,
     Organisation,
-    Person,
     Presence,
     ResultRow,
 )
-from portal.models.members.addresses import is_reachable
 from portal.models.members.merges import former_holder, taken_over_after, was_taken_over
 from portal.platform import language
 from portal.platform.names import are_called
@@ -344,9 +342,3 @@ def quorum_of(meeting: BodyMeeting, there: int) -> Quorum:
 def day_of(meeting: BodyMeeting) -> date:
     """Return the day of a meeting where the cluster is."""
     return language.day_of(meeting.starts_at, language.zone())
-
-
-def count_unreached(meeting: BodyMeeting, *, now: datetime) -> int:
-    """Count the people in a meeting's body whose letters are known to come back."""
-    people = select_people(meeting.body, now=now).where(~is_reachable())
-    return db.session.scalars(people.with_only_columns(func.count(Person.id))).one()

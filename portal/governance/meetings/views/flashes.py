@@ -6,8 +6,9 @@ from uuid import UUID
 from flask import flash
 from flask_babel import gettext as _
 
+from portal.governance.bodies.queries.seats import count_unreached
 from portal.governance.meetings.queries.meetings import people_expected, recusals_of
-from portal.governance.meetings.queries.members import count_unreached, of_members
+from portal.governance.meetings.queries.members import of_members
 from portal.governance.meetings.queries.written_procedures import people_who_left, voters
 from portal.models import AgendaItem, AgendaPurpose, BodyMeeting, BodyMeetingState, WrittenProcedure
 from portal.platform.mail import names_not_reached
@@ -28,7 +29,7 @@ def warn_of_unreached_invitees(meeting: BodyMeeting, *, but: Collection[UUID] = 
         names = names_not_reached([each.email for each in people if each.id not in but])
         warn_of_unreached(names)
         return bool(names)
-    if number := count_unreached(meeting, now=now):
+    if number := count_unreached(meeting.body, now=now):
         text = _(
             "Our letters to %(number)s of those who are called come back. Membership staff can"
             " look up whose letters do.",

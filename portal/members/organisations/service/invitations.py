@@ -147,7 +147,7 @@ def ask_again(row: Invitation | None, *, now: datetime) -> None:
     Anybody with the old letter may ask, and learns nothing: what is over gets no letter.
     """
     expired = row and row.state is InvitationState.PENDING and now >= row.expires_at
-    if row and expired and sender_may_invite(row, now=now):
+    if row and expired and sender_may_invite(row, now=now) and not why_no_seat(row, now=now):
         send_anew(row, actor=PORTAL, now=now)
 
 
@@ -192,6 +192,13 @@ def accept_invitation(row: Invitation, *, actor: Actor, now: datetime) -> Affili
 def sender_may_invite(row: Invitation, *, now: datetime) -> bool:
     """Tell whether whoever sent an invitation may still let people in."""
     return policy.manages_invitation(actor_of(row.invited_by, now=now), row)
+
+
+def why_no_seat(row: Invitation, *, now: datetime) -> Sentence | None:
+    """Say that no place is free for whoever is invited; who belongs already needs none."""
+    if row.holder_id and affiliations.live_affiliation(row.holder_id, row.organisation_id):
+        return None
+    return seats.cannot_add_person(row.organisation_id, now=now)
 
 
 def decline_invitation(row: Invitation, *, actor: Actor, now: datetime) -> None:

@@ -92,6 +92,7 @@ def invitation(row: Invitation) -> ResponseReturnValue:
         waiting=row.state is InvitationState.PENDING,
         expired=request_time() >= row.expires_at,
         stands=invitations.sender_may_invite(row, now=request_time()),
+        no_seat=invitations.why_no_seat(row, now=request_time()),
         meant=actor is not None and (actor.email == row.email or actor.id == row.holder_id),
         may_answer=actor is not None and policy.is_invited(actor, row),
     )
