@@ -396,3 +396,27 @@ def test_of_several_invitations_the_chosen_one_is_withdrawn(browser, make, firm,
     browser.sign_in(boss)
     browser.fill("members.people", form=f"main form[action$='{rows[1].id}/revoke']", slug=firm.slug)
     assert [row.state for row in rows] == ["pending", "revoked", "pending"]
+
+
+def test_who_was_blocked_since_they_asked_is_not_let_in(browser, session, make):
+    request = make.JoinRequest()
+    browser.sign_in(make.staff("administrator"))
+    browser.send("members.run_account", id=request.person_id, move="block")
+    browser.sign_in(make.colleague(request.organisation))
+    page = browser.fill("members.answer_request", {"role": "member"}, id=request.id, expect=409)
+    assert "blocked or closed" in page.text
+    assert session.scalar(select(Affiliation).filter_by(person_id=request.person_id)) is None
+    browser.press("members.answer_request", "Decline", id=request.id)
+
+
+@pytest.mark.parametrize("deed", ["end_affiliation", "change_role"])
+def test_who_ends_a_role_reads_that_its_invitations_go_with_it(browser, session, make, deed):
+    firm = make.Organisation()
+    leaver, stayer = make.colleague(firm), make.colleague(firm)
+    invitation = make.Invitation(organisation=firm, invited_by=leaver, role="administrator")
+    browser.sign_in(stayer)
+    role = session.scalar(select(Affiliation).filter_by(person=leaver))
+    before = browser.get(f"members.{deed}", slug=firm.slug, id=role.id).main.text
+    browser.fill(f"members.{deed}", {"role": "member"}, slug=firm.slug, id=role.id)
+    assert invitation.state == "revoked"
+    assert "invitations that they sent" in before

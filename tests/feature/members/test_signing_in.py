@@ -322,3 +322,14 @@ def test_a_switch_of_organisation_keeps_what_else_was_chosen(browser, make, befo
     data = {"csrf_token": browser.token(), "organisation": str(other.id)}
     browser.open("POST", "/act-for", data=data, headers={"Referer": before}, expect=302)
     assert browser.response.location == after
+
+
+def test_a_new_password_works_at_once_after_too_many_wrong_ones(browser, holder, letters, work):
+    email, new = holder().email, "another spruce over still water"
+    for _ in range(10):
+        browser.fill("members.sign_in", {"email": email, "password": "a guess"}, expect=422)
+    browser.fill("members.forgotten", {"email": email})
+    work()
+    token = path_in(letters(email)[-1], "/reset/").split("/")[-1]
+    browser.fill("members.reset", {"password": new}, token=token)
+    browser.fill("members.sign_in", {"email": email, "password": new}, expect=302)

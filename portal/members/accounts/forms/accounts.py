@@ -162,26 +162,27 @@ class ResetForm(Form):
     password = new_password_field(_("Your new password"))
     accepts = TextsField(validators=[texts_unchanged])
     password_hash = ""
-    own_words: tuple[str, ...] = ()
+    person: Person
 
     @classmethod
     def about(cls, person: Person) -> "ResetForm":
-        """Note words that the password must not hold; new people accept the texts, too."""
+        """Note whose password it is; new people accept the texts, too."""
         form = cls()
         if person.password_hash is not None or person.last_signed_in_at is not None:
             del form.accepts
-        form.own_words = (person.name, person.email)
+        form.person = person
         return form
 
     def validate_password(self, field: PasswordField) -> None:
         """Refuse a weak password."""
-        require_strong_password(field.data, *self.own_words)
+        require_strong_password(field.data, self.person.name, self.person.email)
 
     def read(self) -> None:
-        """Hash the password."""
+        """Hash the password, and forget the wrong ones that were tried."""
         super().read()
         if self.accepted:
             throttling.forget_letter("forgotten")
+            throttling.unlock_account(self.person.id)
             self.password_hash = passwords.hash_password(self.password.data)
 
 

@@ -3,13 +3,13 @@
 from urllib.parse import urlencode
 
 from portal.core.wording import N_, Sentence
-from portal.members.accounts.mails.sessions import ACCOUNT
 from portal.models import Person
 from portal.platform import mail
 from portal.platform.mail import Letter
 
 #: The longest `next` path that a link carries.
 LONGEST_WAY = 300
+ACCOUNT = Sentence(N_("You get this e-mail because you have an account here."))
 NOT_YOU = Sentence(
     N_("If this was not you, you need do nothing: without this e-mail nobody can use your address.")
 )

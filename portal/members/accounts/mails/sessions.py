@@ -3,12 +3,11 @@
 from datetime import datetime
 
 from portal.core.wording import N_, Sentence
+from portal.members.accounts.mails.accounts import ACCOUNT, next_parameter
 from portal.members.accounts.rules import display
 from portal.models import Person
 from portal.platform import mail
 from portal.platform.mail import Letter
-
-ACCOUNT = Sentence(N_("You get this e-mail because you have an account here."))
 
 
 def new_browser(person: Person, browser: str, *, at: datetime) -> Letter:
@@ -29,7 +28,7 @@ def new_browser(person: Person, browser: str, *, at: datetime) -> Letter:
     )  # fmt: skip
 
 
-def reconfirm_address(person: Person, token: str) -> Letter:
+def reconfirm_address(person: Person, token: str, *, after: str = "") -> Letter:
     """Ask somebody who was away for a year to show that their address is still theirs."""
     return Letter(
         **mail.to(person),
@@ -42,7 +41,10 @@ def reconfirm_address(person: Person, token: str) -> Letter:
             Sentence(N_("If you did not just sign in, somebody else knows your password: ask for a"
                         " new one.")),
         ),
-        button=(Sentence(N_("Confirm the address")), mail.link(f"/verify/{token}")),
+        button=(
+            Sentence(N_("Confirm the address")),
+            mail.link(f"/verify/{token}{next_parameter(after)}"),
+        ),
         secret=True,
         urgent=True,
         why=ACCOUNT,

@@ -154,6 +154,9 @@ def replace_primary(row: EmailAddress, *, now: datetime) -> None:
         EmailAddress.person_id == row.person_id, EmailAddress.is_primary.is_(True)
     )
     db.session.execute(first)
+    db.session.add(
+        RemovedAddress(person_id=row.person_id, address=row.person.email, created_at=now)
+    )
     signals.send(signals.ADDRESS_REMOVED, row.person.email)
     row.verified_at = now
     make_primary(row, actor=owner_as_actor(row.person), now=now)

@@ -49,12 +49,13 @@ class Proof:
 class Visitor:
     """The browser that somebody signs in with, and its address on the network.
 
-    `known` says that the same person signed in with it before.
+    `known` says that the same person signed in with it before; `after` is where it is heading.
     """
 
     browser: str
     address: str
     known: bool = False
+    after: str = ""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -170,7 +171,7 @@ def record_sign_in(
     if inactivity.is_dormant(before, now=now) and person.verified_at and not proves:
         person.verified_at = None
         secret = issue_token(person, TokenPurpose.VERIFY, now=now)
-        mail.queue(sessions.reconfirm_address(person, secret))
+        mail.queue(sessions.reconfirm_address(person, secret, after=visitor.after))
 
 
 def close_session(session: LoginSession | None, *, now: datetime, reason: str) -> None:

@@ -24,6 +24,7 @@ from portal.members.accounts.service import accounts, addresses, sessions
 from portal.members.accounts.views.redirects import next_path, url_with_next
 from portal.members.accounts.views.sign_in import (
     current_visitor,
+    first_page,
     set_language_cookie,
     start_browser_session,
 )
@@ -130,7 +131,10 @@ def verify(person: Person, form: VerifyForm) -> ResponseReturnValue:
     if spare:
         addresses.replace_primary(spare, now=request_time())
     accounts.verify_address(person, now=request_time())
-    if find_actor_if_known() or not demo.may_sign_in(person.email):
+    actor = find_actor_if_known()
+    if actor and actor.id == person.id:
+        response = redirect(first_page(person))
+    elif actor or not demo.may_sign_in(person.email):
         response = redirect(next_path() or url_for("site.desk"))
     else:
         visitor, way = current_visitor(person.id), SignInWay.PASSWORD

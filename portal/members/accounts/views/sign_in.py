@@ -48,6 +48,7 @@ def current_visitor(person_id: UUID) -> sessions.Visitor:
         browser=request.user_agent.string,
         address=request.remote_addr or "",
         known=mark_for_person(person_id) is not None,
+        after=next_path(),
     )
 
 

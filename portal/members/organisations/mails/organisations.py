@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 
 from portal.core.wording import N_, Sentence
-from portal.members.accounts.mails.sessions import ACCOUNT
+from portal.members.accounts.mails.accounts import ACCOUNT
 from portal.models import Affiliation, Invitation, JoinRequest, Organisation, Person
 from portal.platform import mail
 from portal.platform.mail import Letter

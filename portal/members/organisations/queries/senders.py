@@ -20,7 +20,7 @@ from portal.platform.auth.roles import in_force, select_staff_ids
 
 
 def is_from_inviter(*, now: datetime) -> ColumnElement[bool]:
-    """Return what is true of an invitation whose sender passes `policy.manages_invitation`.
+    """Return what is true of an invitation whose sender may still let people in.
 
     A second factor that is overdue is not looked at: the sender can mend that at once.
     """

@@ -10,8 +10,8 @@ from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.audit_actions import MemberAction
-from portal.members.organisations import policy
 from portal.members.organisations.mails import organisations
+from portal.members.organisations.queries import senders
 from portal.members.organisations.service import affiliations, seats
 from portal.members.organisations.workflow import INVITATION
 from portal.models import (
@@ -27,7 +27,6 @@ from portal.models import (
 )
 from portal.platform import audit, mail, tokens
 from portal.platform.audit import AuditContext
-from portal.platform.auth.who import actor_of
 from portal.platform.double_submits import is_repeat
 from portal.platform.organisations import require_unmerged
 
@@ -191,7 +190,8 @@ def accept_invitation(row: Invitation, *, actor: Actor, now: datetime) -> Affili
 
 def sender_may_invite(row: Invitation, *, now: datetime) -> bool:
     """Tell whether whoever sent an invitation may still let people in."""
-    return policy.manages_invitation(actor_of(row.invited_by, now=now), row)
+    stands = select(Invitation.id).where(Invitation.id == row.id, senders.is_from_inviter(now=now))
+    return db.session.scalar(stands) is not None
 
 
 def why_no_seat(row: Invitation, *, now: datetime) -> Sentence | None:

@@ -19,11 +19,13 @@ from portal.models import (
     JoinRequest,
     Organisation,
     Person,
+    PersonState,
     RequestState,
     StaffRole,
 )
 from portal.platform import audit, mail
 from portal.platform.audit import AuditContext
+from portal.platform.invitees import BLOCKED
 from portal.platform.organisations import require_unmerged
 from portal.platform.staff import people_who_work_on
 
@@ -86,6 +88,8 @@ def accept_request(row: JoinRequest, role: AffiliationRole, *, actor: Actor, now
     """Let somebody join, as what the organisation decides."""
     step = REQUEST.make("accept", row, actor=actor, now=now)
     record_answer(row, actor=actor, now=now)
+    if row.person.state is PersonState.BLOCKED:
+        raise Refused(BLOCKED)
     if not affiliations.live_affiliation(row.person_id, row.organisation_id):
         affiliations.grant_role(row.person, row.organisation, role=role, actor=actor, now=now)
     mail.queue_to_notified(organisations.join_answered(row, accepted=True))

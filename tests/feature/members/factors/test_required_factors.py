@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
+from portal.core import clock
 from portal.models import BodySeat, Cluster
 from tests.factories.base import days
 from tests.feature.members.factors.conftest import NOON, set_up_app
@@ -154,3 +155,19 @@ def test_the_days_to_set_a_factor_up_begin_when_a_seat_is_entered(browser, make,
     browser.get("site.desk", expect=200)
     session.scalars(select(BodySeat)).one().created_at = days(-15)
     browser.get("site.desk", expect=302)
+
+
+def test_an_invitation_stands_while_its_sender_is_late_with_a_second_factor(
+    browser, another_browser, session, make, at
+):
+    firm, cluster = make.Organisation(), session.scalars(select(Cluster)).one()
+    cluster.factors_from, cluster.factor_days = days(-10), 14
+    browser.sign_in(make.colleague(firm))
+    browser.fill("members.invite", {"email": "new@example.org", "role": "member"}, slug=firm.slug)
+    at(clock.now() + timedelta(days=5))
+    browser.sign_in(make.staff("membership", factor_since=days(-1)))
+    assert "valid until" in browser.get("members.people", slug=firm.slug).main.text
+    another_browser.sign_in(make.Person(email="new@example.org"))
+    line = another_browser.get("site.desk").select_one("main a[href^='/invitations/']")
+    another_browser.press("members.invitation", "Accept", key=line["href"].split("/")[-1])
+    another_browser.get("members.people", slug=firm.slug)
