@@ -19,6 +19,9 @@ from portal.models import (
 )
 from portal.platform.indicators import AsOf, Calculation, ListedRow, Reading, register
 
+#: Earlier values and frozen evidence have these words in their lists, so they stay translated.
+FORMER_WORDS = N_("Help that members asked for")
+
 
 def was_held() -> ColumnElement[bool]:
     """Return what is true of a past session; in a cancelled cohort, only if somebody came."""
@@ -46,7 +49,7 @@ def activities(at: AsOf) -> Reading:
             MentorSession.starts_at > since,
             MentorSession.starts_at <= at.now,
         ),
-        N_("Help that members asked for"): select(func.count(HelpRequest.id)).where(
+        N_("Help that companies asked for"): select(func.count(HelpRequest.id)).where(
             HelpRequest.state == HelpState.DELIVERED,
             HelpRequest.delivered_on > at.year_ago,
             HelpRequest.delivered_on <= at.today,

@@ -12,6 +12,13 @@ WHY_EXPERT = Sentence(N_("You get this because you assess the cluster."))
 EVIDENCE = "/label/assessments/evidence"
 READ = Sentence(N_("Read the evidence"))
 LATER = N_("We write to you again when the evidence is ready, some weeks before your visit.")
+LOOK_THROUGH = Sentence(
+    N_("Look through the questions once more, then freeze it. From then on it cannot be changed.")
+)
+OPEN_AGAIN = N_(
+    "It was frozen on %(day)s, for an earlier visit. Open it again, bring it up to date, and freeze"
+    " it anew three weeks before they come."
+)
 
 
 def task_given(task: AssessmentTask, *, only_moved: bool = False) -> Letter:
@@ -44,8 +51,9 @@ def task_taken(task: AssessmentTask, former: Person) -> Letter:
 
 
 def freeze_soon(assessment: Assessment, person: Person) -> Letter:
-    """Remind the office that the evidence is to be frozen."""
-    starts = assessment.visit_starts_at
+    """Remind the office that the evidence is to be frozen, or anew for a postponed visit."""
+    starts, frozen_at = assessment.visit_starts_at, assessment.frozen_at
+    todo = Sentence(OPEN_AGAIN, {"day": rules.own_day(frozen_at)}) if frozen_at else LOOK_THROUGH
     values = {"day": starts and rules.first_day(starts)}
     return Letter(
         **mail.to(person),
@@ -53,8 +61,7 @@ def freeze_soon(assessment: Assessment, person: Person) -> Letter:
         paragraphs=(
             Sentence(N_("The experts come on %(day)s. They read the evidence before that."),
                      values),
-            Sentence(N_("Look through the questions once more, then freeze it. From then on it"
-                        " cannot be changed.")),
+            todo,
         ),
         button=(
             Sentence(N_("Look through the questions")),
@@ -136,16 +143,17 @@ def visit_planned(expert: AssessmentExpert) -> Letter:
 
 
 def assessment_abandoned(expert: AssessmentExpert) -> Letter:
-    """Tell an expert that there is nothing to assess."""
+    """Tell an expert that an assessment is given up; the office may begin it anew at once."""
     served = cluster.profile()
     values = {"name": expert.person.name, "cluster": served.name if served else ""}
     return Letter(
         **mail.to(expert.person),
-        subject=Sentence(N_("The assessment of %(cluster)s does not take place"), values),
+        subject=Sentence(N_("The assessment of %(cluster)s is stopped"), values),
         paragraphs=(
             Sentence(N_("Hello %(name)s,"), values),
-            Sentence(N_("%(cluster)s is not assessed this time. There is nothing left for you to"
-                        " do. Thank you for your time."), values),
+            Sentence(N_("%(cluster)s has stopped this assessment, and there is nothing for you to"
+                        " do now. If it begins anew, you get a new invitation. Thank you for your"
+                        " time."), values),
         ),
         why=WHY_EXPERT,
     )  # fmt: skip

@@ -172,6 +172,10 @@ class EditItemForm(VersionedForm, ItemForm):
     def about(cls, item: CatalogueItem) -> Self:
         """Begin with the terms that there are."""
         form: Self = super().about(item)
+        form.audience.description = _(
+            "A change also holds for requests that are not agreed yet. Say no to those that it"
+            " leaves out, or call them off."
+        )
         form.offer_choices(item.scheme, item.benefit_key)
         if not form.is_submitted():
             form.tier_ids.data = [tier.id for tier in item.tiers]

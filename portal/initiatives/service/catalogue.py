@@ -78,7 +78,7 @@ def add_item(
 def edit_item(
     item: CatalogueItem, terms: ItemTerms, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
-    """Change the terms; what was promised before stays as it was."""
+    """Change the terms; what was agreed before stays as it was."""
     require_version(item, version, theirs=saved_answers(item))
     if terms.unit is not item.unit and is_asked_for(item):
         raise Mistake("unit", UNIT_STAYS)

@@ -256,9 +256,9 @@ def call_off(
     lock(request)
     if HELP.offers("call_off", request, actor=actor):  # else the workflow says why not
         require_seen(request, version)
+    binding = request.state is HelpState.OFFERED or rules.was_offered(request)
     step = close_request(request, "call_off", reason=reason, actor=actor, now=now)
     audit_request(HelpAction.CALLED_OFF, request, step, actor=actor, now=now)
-    binding = rules.was_offered(request)
     notify_company(request, letters.CALLED_OFF, text=reason, binding=binding, now=now)
 
 

@@ -377,3 +377,48 @@ def test_who_took_an_offer_hears_that_a_colleague_withdrew_it(
     browser.sign_in(request.asked_by)
     browser.press("initiatives.help_request", "Withdraw the request", id=request.id)
     assert letters_to(session, signer)[-1].subject.endswith("comes to nothing")
+
+
+@pytest.mark.usefixtures("that_day")
+def test_an_offer_that_is_taken_later_is_not_agreed_on_the_day_of_the_offer(
+    browser, make, session, member, item, expert, at
+):
+    item.price_ore, item.vat_code = 500_00, VatCode.STANDARD
+    ask(browser, make, member, item, role="member")
+    answer(browser, only(session), expert.person)
+    at(NOW + timedelta(days=12))
+    browser.sign_in(make.colleague(member[0], "administrator"))
+    browser.press("initiatives.help_request", "Take it", id=only(session).id)
+    page = browser.get("initiatives.help_request", id=only(session).id)
+    assert "30 April" not in page.find("dt", string="Agreed").find_next("dd").text
+
+
+@pytest.mark.usefixtures("that_day", "aid")
+def test_who_was_to_take_aid_hears_that_it_is_called_off_once_it_is_no_aid(
+    browser, make, session, member, item, expert
+):
+    signer = make.colleague(member[0], "administrator")
+    ask(browser, make, member, item, role="member")
+    answer(browser, only(session), expert.person)
+    assert letters_to(session, signer)[-1].subject.endswith("if you take it")
+    browser.fill("initiatives.edit_item", {"scheme": "", "worth_ore": ""}, id=item.id)
+    browser.fill(
+        "initiatives.call_off", {"reason": "It is no aid. Ask again."}, id=only(session).id
+    )
+    assert letters_to(session, signer)[-1].subject.endswith("comes to nothing")
+
+
+@pytest.mark.usefixtures("that_day", "aid")
+def test_who_narrows_an_offer_reads_that_it_stops_a_yes_that_was_not_taken(
+    browser, make, session, member, item, expert
+):
+    gold = make.MembershipTier()
+    ask(browser, make, member, item, role="member")
+    answer(browser, only(session), expert.person)
+    form = browser.get("initiatives.edit_item", id=item.id)
+    narrower = {"audience": "tiers", "tier_ids": [str(gold.id)]}
+    browser.fill("initiatives.edit_item", narrower, id=item.id)
+    browser.sign_in(make.colleague(member[0], "administrator"), now=NOW)
+    assert "must accept it" in browser.get("site.desk").text
+    browser.send("initiatives.take", id=only(session).id, expect=409)
+    assert "not agreed yet" in form.text

@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import Article, AuditEvent
+from tests.factories.base import days
 from tests.feature.news.conftest import NOON
 from tests.feature.news.writing import WORDS, published, written
 
@@ -316,3 +317,10 @@ def test_a_long_address_with_a_number_stays_when_details_are_saved(desk, session
     assert len(address) > 60
     desk.fill("news.edit_details", {"byline": "The office"}, id=article.id)
     assert (article.slug, article.byline) == (address, "The office")
+
+
+@pytest.mark.parametrize(("day", "is_seen"), [(-1, True), (5, False)])
+def test_details_are_said_to_be_seen_at_once_only_of_what_is_out(browser, make, day, is_seen):
+    article = make.story(published_at=days(day))
+    browser.sign_in(make.staff("editor"))
+    assert ("is seen at once" in browser.get("news.edit_details", id=article.id).text) == is_seen

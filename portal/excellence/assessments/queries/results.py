@@ -64,29 +64,29 @@ Span = tuple[date, date]
 Ended = aliased(AuditEvent)
 
 
-def results_by_year(today: date) -> dict[str, object]:
+def results_by_year(today: date, *, now: datetime | None = None) -> dict[str, object]:
     """Return the last years, and a number of each kind for each of them: one statement.
 
     A kind of which there was nothing in all these years is left out, and so are the years before
-    the first of which anything is known: the portal may be younger than the cluster.
+    the first of which anything is known: the portal may be younger than the cluster. Events count
+    until `now`, as in the indicators; without it, until the day begins.
     """
     years = range(today.year - YEARS + 1, today.year + 1)
     spans = [(date(year, 1, 1), date(year + 1, 1, 1)) for year in years]
-    by_kind = {
-        key: list(numbers) for key, *numbers in db.session.execute(select_results(spans, today))
-    }
+    query = select_results(spans, today, now=now or midnight(today))
+    by_kind = {key: list(numbers) for key, *numbers in db.session.execute(query)}
     has_data = [any(numbers) for numbers in zip(*by_kind.values(), strict=True)]
     first = has_data.index(True) if any(has_data) else 0
     rows = [[key, by_kind[key][first:]] for key in RESULTS if any(by_kind[key])]
     return {"years": list(years)[first:], "rows": rows}
 
 
-def select_results(spans: Sequence[Span], today: date) -> Any:
+def select_results(spans: Sequence[Span], today: date, *, now: datetime) -> Any:
     """Select all lines, each with a column for each year."""
     days = [min(today, date(first.year, 12, 31)) for first, _next in spans]
     began = [in_year(first_day_in_cohort(), span) for span in spans]
     took_place = [
-        and_(Event.state == EventState.PUBLISHED, is_in_span(Event.ends_at, span, until=today))
+        and_(Event.state == EventState.PUBLISHED, is_in_span(Event.ends_at, span, until=now))
         for span in spans
     ]
     came = [and_(Delegate.state == DelegateState.CONFIRMED, each) for each in took_place]
@@ -168,8 +168,8 @@ def in_year(column: SQLColumnExpression[date | None], span: Span) -> ColumnEleme
 
 
 def is_in_span(
-    column: InstrumentedAttribute[datetime], span: Span, *, until: date
+    column: InstrumentedAttribute[datetime], span: Span, *, until: datetime
 ) -> ColumnElement[bool]:
     """Return the condition for a moment in a year, if it is past."""
     first, after = (midnight(day) for day in span)
-    return and_(column >= first, column < min(after, midnight(until)))
+    return and_(column >= first, column < after, column <= until)

@@ -104,7 +104,7 @@ def content_of(assessment: Assessment, *, now: datetime) -> dict[str, object]:
         enclosed.setdefault(document.indicator_id, []).append(row)
     return {
         "frozen_on": today.isoformat(),
-        "results": results_by_year(today),
+        "results": results_by_year(today, now=now),
         "recommended": recommended_before(assessment),
         "questions": [
             question_of(score, newest.get(score.indicator.calculation))

@@ -16,7 +16,11 @@ from wtforms.validators import (
 
 from portal.core.amounts import read_number
 from portal.excellence.indicators import policy
-from portal.excellence.indicators.queries.indicators import set_in_force, today
+from portal.excellence.indicators.queries.indicators import (
+    indicators_being_prepared,
+    set_in_force,
+    today,
+)
 from portal.excellence.indicators.queries.records import AHEAD, colleagues
 from portal.excellence.indicators.service.documents import DocumentWords
 from portal.excellence.indicators.service.office import PostWords
@@ -139,7 +143,10 @@ class EditDocumentForm(VersionedForm, DocumentFields):
         return form
 
     def offer_indicators(self) -> None:
-        """Let the office choose among the indicators in force; others do not see those."""
+        """Let the office choose among the indicators in force; others do not see those.
+
+        An assessment keeps its numbers, so those are offered, too, until its evidence is frozen.
+        """
         own = set_in_force(today()) if policy.membership_staff(current_actor()) else None
         if own is None:
             del self.code
@@ -148,6 +155,9 @@ class EditDocumentForm(VersionedForm, DocumentFields):
             SelectChoice(each.code, f"{each.code} {localized_text(each, 'name')}")
             for each in own.indicators
         ]
+        for each in indicators_being_prepared():
+            name = f"{each.code} {localized_text(each, 'name')} ({each.indicator_set.name})"
+            keep_choice(self.code, each.code, name)
         keep_choice(self.code, self.document.code, self.document.code)
 
     def validate_file(self, _field: Field) -> None:

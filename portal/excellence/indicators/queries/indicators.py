@@ -9,7 +9,14 @@ from sqlalchemy.orm import aliased, joinedload, selectinload
 
 from portal.core.errors import require_found
 from portal.extensions import db
-from portal.models import Actor, Assessment, Indicator, IndicatorReading, IndicatorSet
+from portal.models import (
+    Actor,
+    Assessment,
+    AssessmentState,
+    Indicator,
+    IndicatorReading,
+    IndicatorSet,
+)
 from portal.platform import indicators
 from portal.platform.auth.who import request_time
 
@@ -49,6 +56,14 @@ def indicator_set(id: UUID, *, actor: Actor) -> IndicatorSet:
 def assessed_sets() -> frozenset[UUID]:
     """Return the sets that an assessment uses, whatever came of it."""
     return frozenset(db.session.scalars(select(Assessment.set_id).distinct()))
+
+
+def indicators_being_prepared() -> Sequence[Indicator]:
+    """Return the indicators of the assessment whose evidence is still to be frozen, if any."""
+    prepared = select(Assessment.set_id).where(Assessment.state == AssessmentState.PREPARING)
+    query = select(Indicator).where(Indicator.set_id.in_(prepared))
+    whole = query.options(joinedload(Indicator.indicator_set))
+    return db.session.scalars(whole.order_by(Indicator.position)).all()
 
 
 def indicator(id: UUID, *, actor: Actor) -> Indicator:

@@ -199,7 +199,7 @@ def test_an_expert_gets_no_answer_once_the_assessment_is_given_up(
     browser.send("assessments.give_up", {"reason": "Too early"}, id=frozen.id)
     browser.send("assessments.answer", {"answer": "All of them."}, id=question.id, expect=409)
     [letter] = letters_to(session, expert.person.email)
-    assert "does not take place" in letter.subject
+    assert "is stopped" in letter.subject
 
 
 @pytest.mark.parametrize("ended_by", ["answer", "giving up", "end of the visit"])

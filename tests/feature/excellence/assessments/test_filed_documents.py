@@ -89,3 +89,22 @@ def test_evidence_that_is_too_large_names_its_largest_document(
     page = browser.press("assessments.freeze", "Freeze the evidence", id=ready.id, expect=409)
     assert "The largest is “Annual report”" in page.text
     assert ready.frozen_at is None
+
+
+def test_a_moved_document_gets_its_number_back_for_the_assessment_under_way(
+    app, browser, session, make, office, ready
+):
+    session.commit()
+    filed(app, office, "1.3")
+    session.rollback()
+    document = session.scalars(select(EvidenceDocument)).one()
+    newer = make.IndicatorSet(valid_from=days(-1).date(), official=True)
+    make.Indicator(indicator_set=newer, code="A3", name_en="Question 3", name_nb="")
+    assert "Open a document to choose which one it shows" in browser.get("label.index").text
+    browser.fill("label.document", {"code": "A3"}, id=document.id)
+    advice = browser.get("assessments.freeze", id=ready.id).select_one("section:has(#displaced)")
+    assert "give them the numbers below" in advice.text
+    assert "1.3 Question 3" in advice.text
+    browser.fill("label.document", {"code": "1.3"}, id=document.id)
+    browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
+    assert document.title in browser.get("assessments.pack_question", id=ready.id, position=3).text

@@ -1,6 +1,6 @@
 """What the office changes later changes nothing of frozen evidence, or of a result."""
 
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 from io import BytesIO
 from uuid import uuid4
 from zoneinfo import ZoneInfo
@@ -10,7 +10,14 @@ from sqlalchemy import select
 
 from portal.excellence.assessments.service.reminders import FREEZE, remind_to_freeze
 from portal.excellence.indicators.queries import indicators as queries
-from portal.models import Assessment, AssessmentScore, EvidenceDocument, OutgoingMail, Reminder
+from portal.models import (
+    Assessment,
+    AssessmentPack,
+    AssessmentScore,
+    EvidenceDocument,
+    OutgoingMail,
+    Reminder,
+)
 from portal.platform import jobs
 from portal.platform.database import transaction
 from tests.factories.base import days
@@ -220,3 +227,54 @@ def test_the_documents_of_what_was_given_up_before_freezing_still_open(browser, 
     page = browser.get("assessments.assessment", id=ready.id)
     link = page.find("a", string="Vedtekter på norsk")
     assert browser.client.get(link["href"]).data.startswith(b"%PDF")
+
+
+def letters_to(session, person):
+    own = select(OutgoingMail).filter_by(recipient=person.email)
+    return session.scalars(own.order_by(OutgoingMail.id)).all()
+
+
+def test_experts_are_not_told_to_stay_at_home_when_the_office_begins_anew(
+    at, browser, session, make, office, frozen
+):
+    person = make.AssessmentExpert(assessment=frozen).person
+    at(datetime(2026, 5, 23, 9, tzinfo=UTC))  # five days before they come
+    browser.sign_in(office)
+    assert "give this assessment up" in browser.get("assessments.assessment", id=frozen.id).text
+    browser.fill("assessments.give_up", {"reason": "A wrong file"}, id=frozen.id)
+    letter = letters_to(session, person)[-1]
+    text = " ".join(f"{letter.subject} {letter.text}".split())
+    assert "is not assessed this time" not in text
+    assert "does not take place" not in text
+    assert "you get a new invitation" in text
+
+
+def test_the_letter_about_a_postponed_visit_says_to_open_the_evidence_again(
+    at, app, browser, session, office, frozen
+):
+    browser.fill("assessments.visit", {"first": "2026-09-15", "last": "2026-09-16"}, id=frozen.id)
+    at(now := datetime(2026, 8, 25, 9, tzinfo=UTC))
+    session.commit()
+    with app.app_context(), transaction():
+        remind_to_freeze(now=now)
+    text = " ".join(letters_to(session, office)[-1].text.split())
+    assert "It was frozen on 12 May 2026, for an earlier visit. Open it again" in text
+
+
+def test_an_event_of_the_morning_of_freezing_is_on_page_one(
+    at, browser, session, make, office, indicators
+):
+    at(now := datetime(2026, 5, 11, 12, tzinfo=UTC))
+    indicators[0].calculation, indicators[0].unit = "activities", "number"
+    for hours in (-3, 3):  # the second is still to come
+        ends_at = now + timedelta(hours=hours)
+        make.Event(starts_at=ends_at - timedelta(hours=1), ends_at=ends_at)
+    assessment = make.Assessment(
+        indicator_set=indicators[0].indicator_set, visit_starts_at=days(17), visit_ends_at=days(19)
+    )
+    make.AssessmentScore(assessment=assessment, indicator=indicators[0])
+    browser.sign_in(office)
+    browser.press("assessments.freeze", "Freeze the evidence", id=assessment.id)
+    content = session.scalars(select(AssessmentPack.content)).one()
+    assert content["questions"][0]["value"] == 1_00
+    assert content["results"]["rows"] == [["fairs", [1]]]

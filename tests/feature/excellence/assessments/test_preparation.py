@@ -219,10 +219,7 @@ def test_an_assessment_is_given_up_with_a_reason_and_a_new_one_begins(
     browser.fill("assessments.give_up", {"reason": "We merge with our neighbours."}, id=begun.id)
     assert begun.state is AssessmentState.GIVEN_UP
     letter = session.scalars(select(OutgoingMail)).one()
-    assert (letter.recipient, "does not take place" in letter.subject) == (
-        expert.person.email,
-        True,
-    )
+    assert (letter.recipient, "is stopped" in letter.subject) == (expert.person.email, True)
     desk = browser.get("site.desk").text
     assert task.title not in desk
     assert "Freeze the evidence" not in desk

@@ -4,7 +4,10 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
+from portal.excellence.indicators.presentation import write_rows
 from portal.models import Audience, HelpState, SessionState
+from portal.platform import language
+from tests.factories.base import days
 from tests.feature.excellence.indicators.conftest import NOW
 
 pytestmark = pytest.mark.both_databases
@@ -124,3 +127,15 @@ def test_an_old_session_and_an_empty_one_of_a_cancelled_cohort_are_no_activity(r
     assert read("activities")[0] == 0
     attendance.came = True
     assert read("activities")[0] == 1
+
+
+def test_help_to_any_company_is_not_said_to_be_for_members(read, make):
+    make.HelpRequest(state=HelpState.DELIVERED, delivered_on=days(-2).date())
+    value, names = read("activities")
+    assert (value, names[-1]) == (1, "Help that companies asked for")
+
+
+def test_lists_that_were_kept_with_the_former_words_are_still_translated(app):
+    kept = {"counted": [["", "", "Help that members asked for", None, 1]]}
+    with app.test_request_context(), language.in_language("nb"):
+        assert write_rows(kept)[0][0] == "Hjelp som medlemmer ba om"
