@@ -7,7 +7,6 @@ import pytest
 from portal.excellence.indicators.presentation import write_rows
 from portal.models import Audience, HelpState, SessionState
 from portal.platform import language
-from tests.factories.base import days
 from tests.feature.excellence.indicators.conftest import NOW
 
 pytestmark = pytest.mark.both_databases
@@ -130,7 +129,7 @@ def test_an_old_session_and_an_empty_one_of_a_cancelled_cohort_are_no_activity(r
 
 
 def test_help_to_any_company_is_not_said_to_be_for_members(read, make):
-    make.HelpRequest(state=HelpState.DELIVERED, delivered_on=days(-2).date())
+    make.HelpRequest(state=HelpState.DELIVERED, delivered_on=NOW.date())
     value, names = read("activities")
     assert (value, names[-1]) == (1, "Help that companies asked for")
 
