@@ -6,6 +6,7 @@ from portal.core.wording import N_, Bilingual, Quotation, Sentence
 from portal.models import (
     Consultation,
     ConsultationAnswer,
+    ConsultationQuestionKind,
     ConsultationResponse,
     Person,
     Strategy,
@@ -26,7 +27,9 @@ MOST_QUOTED = 200
 
 
 def invitation_letter(response: ConsultationResponse, reader: Person) -> Letter:
-    """Ask for thoughts."""
+    """Ask for thoughts; only who can answer in words hears of an outcome."""
+    kinds = {question.kind for question in response.consultation.questions}
+    outcome = N_("Afterwards we tell you what became of each of your thoughts.")
     return letter(
         response,
         reader,
@@ -36,7 +39,7 @@ def invitation_letter(response: ConsultationResponse, reader: Person) -> Letter:
             whose_voice(response),
             N_("You can answer until %(day)s. It takes a few minutes, and you can change your"
                " answer until then."),
-            N_("Afterwards we tell you what became of each of your thoughts."),
+            *((outcome,) if ConsultationQuestionKind.TEXT in kinds else ()),
         ),
     )  # fmt: skip
 

@@ -18,6 +18,7 @@ from portal.governance.strategy.queries import strategies as queries
 from portal.models import (
     Actor,
     Consultation,
+    ConsultationQuestionKind,
     ConsultationResponse,
     ConsultationState,
     Organisation,
@@ -35,6 +36,8 @@ from portal.web.panels import DeskItem
 UPDATE_EVERY = timedelta(days=90)
 MINUTES = N_("It takes a few minutes, and you hear what became of it.")
 FOR_COMPANY = N_("For %(company)s. It takes a few minutes, and you hear what became of it.")
+SURVEY = N_("It takes a few minutes.")
+SURVEY_FOR_COMPANY = N_("For %(company)s. It takes a few minutes.")
 TITLE = {"name_en": Consultation.title_en, "name_nb": Consultation.title_nb}
 
 
@@ -44,8 +47,9 @@ def unsent_responses(*, actor: Actor, now: datetime) -> DeskQuery | None:
         return None
     today, last = rules.local_day(now=now), cast(Consultation.closes_on, String)
     whose = Organisation.display_name
-    query = select(*columns(id=ConsultationResponse.id, text=last, whose=whose, **TITLE))
-    both = query.join_from(ConsultationResponse, Consultation)
+    in_words = case((Consultation.questions.any(kind=ConsultationQuestionKind.TEXT), 1), else_=0)
+    line = columns(id=ConsultationResponse.id, text=last, whose=whose, number=in_words, **TITLE)
+    both = select(*line).join_from(ConsultationResponse, Consultation)
     return both.outerjoin(ConsultationResponse.organisation).where(
         Consultation.state == ConsultationState.PUBLISHED,
         Consultation.opens_on <= today,
@@ -58,10 +62,11 @@ def unsent_responses(*, actor: Actor, now: datetime) -> DeskQuery | None:
 
 
 def unsent_response(row: DeskRow) -> DeskItem:
-    """Ask for an answer before the last day is over."""
+    """Ask for an answer before the last day is over. Only thoughts in words get an outcome."""
+    own, for_company = (MINUTES, FOR_COMPANY) if row.number else (SURVEY, SURVEY_FOR_COMPANY)
     return DeskItem(
         title=Sentence(N_("Tell us what you think: “%(title)s”"), title_values(row)),
-        why=Sentence(FOR_COMPANY if row.whose else MINUTES, {"company": row.whose}),
+        why=Sentence(for_company if row.whose else own, {"company": row.whose}),
         endpoint="governance.consultation_response",
         values={"id": row.id},
         due=end_of(row.text),

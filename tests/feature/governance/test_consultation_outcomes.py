@@ -3,6 +3,7 @@
 import pytest
 from sqlalchemy import select
 
+from portal.governance.strategy import jobs as consultation_jobs
 from portal.models import (
     Affiliation,
     ConsultationAnswer,
@@ -227,3 +228,18 @@ def test_a_survey_of_ratings_alone_promises_no_word_on_thoughts(browser, make):
     assert "We read the" not in browser.get("governance.consultation", id=consultation.id).text
     make.ConsultationQuestion(consultation=consultation)
     assert "We read the" in browser.get("governance.consultation", id=consultation.id).text
+
+
+@pytest.mark.parametrize("kind", ["rating", "text"])
+def test_only_who_is_asked_for_words_is_promised_to_hear_of_them(app, browser, make, session, kind):
+    person = make.colleague(make.voting_member())
+    make.ConsultationQuestion(kind=kind)
+    session.commit()
+    with app.app_context():
+        consultation_jobs.invite_respondents()
+    letter = session.scalars(select(OutgoingMail)).one()
+    assert ("what became of" in letter.text) is (kind == "text")
+    browser.sign_in(person)
+    desk = browser.get("site.desk").text
+    assert "Tell us what you think" in desk
+    assert ("you hear what became of it" in desk) is (kind == "text")

@@ -206,7 +206,7 @@ def count_waiting(meeting: BodyMeeting, *, now: datetime) -> int:
 
 
 def select_waiting(meeting: BodyMeeting, *, now: datetime) -> Select[int]:
-    """Select how many members were there and have not approved the minutes.
+    """Select how many members were there with a vote and have not approved the minutes.
 
     Nobody waits for those that are not members any more.
     """
@@ -214,7 +214,7 @@ def select_waiting(meeting: BodyMeeting, *, now: datetime) -> Select[int]:
         select(MemberAttendance.id)
         .join(MemberAttendance.organisation)
         .where(*were_there(meeting), MemberAttendance.approved_number.is_(None))
-        .where(is_member(now=now))
+        .where(MemberAttendance.approved_votes.is_distinct_from(0), is_member(now=now))
     )
     return select(func.count()).select_from(silent.subquery())
 

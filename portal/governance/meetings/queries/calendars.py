@@ -20,7 +20,7 @@ from portal.models import (
 )
 from portal.platform.auth.roles import represents_member
 
-Member = aliased(BodySeat)
+Member, Answered = aliased(BodySeat), aliased(BodySeat)
 #: How long calendars keep what is over; what was cancelled stays as long, so that they hear of it.
 KEPT = timedelta(days=60)
 MOST = 200
@@ -42,7 +42,9 @@ def has_called_seat(person_id: UUID, *, now: datetime) -> ColumnElement[bool]:
     away = (
         exists()
         .where(MeetingAttendance.meeting_id == BodyMeeting.id)
-        .where(MeetingAttendance.seat_id == BodySeat.deputy_of_id)
+        .where(MeetingAttendance.seat_id == Answered.id)  # perhaps the member's term before
+        .where(Member.id == BodySeat.deputy_of_id, Member.person_id == Answered.person_id)
+        .where(or_(Answered.ends_at.is_(None), Answered.ends_at > now))
         .where(MeetingAttendance.presence == Presence.APOLOGIES)
         .correlate(BodyMeeting, BodySeat)  # correlate with the outer queries too
     )

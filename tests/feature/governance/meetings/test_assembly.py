@@ -440,7 +440,7 @@ def test_approved_minutes_keep_their_numbers(
     make.voting_member()  # was not there
     send_minutes(browser, meeting, chair)
     if way == "by all":
-        for firm in (*there, friends):
+        for firm in (friends, *there):
             browser.sign_in(make.colleague(firm))
             browser.press("governance.minutes", "Approve the minutes", id=meeting.id)
     elif way == "by silence":

@@ -3,7 +3,9 @@
 import pytest
 from sqlalchemy import select
 
+from portal.core import clock
 from portal.governance.meetings import jobs
+from portal.governance.meetings.queries.calendars import meetings_in_calendar
 from portal.models import (
     BodyKind,
     BodyMeetingState,
@@ -175,3 +177,22 @@ def test_a_deputy_gets_one_letter_when_the_meeting_moves_beyond_their_term(
     browser.sign_in(kari)
     browser.fill("governance.edit_meeting", {"starts_at": f"{days(40):%F}T10:00"}, id=meeting.id)
     assert [letter.recipient for letter in mails()].count(deputy.email) == 1
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("same_member", [True, False])
+def test_a_deputy_keeps_the_meeting_when_a_term_changes_before_it(
+    app, browser, make, session, same_member
+):
+    seat = make.BodySeat(ends_at=days(5))
+    deputy = make.BodySeat(body=seat.body, deputy_of=seat).person
+    meeting = make.BodyMeeting(body=seat.body, title="Meeting in January", starts_at=days(10))
+    browser.sign_in(make.staff("membership"))
+    successor = {} if same_member else {"email": make.Person().email}
+    browser.fill("governance.hand_on_seat", successor, id=seat.id)
+    browser.sign_in(seat.person)
+    browser.send("governance.answer_meeting", id=meeting.id, answer="apologies")
+    browser.sign_in(deputy)
+    assert (meeting.title in browser.get("site.desk").text) is same_member
+    with app.app_context():
+        assert bool(meetings_in_calendar(deputy.id, now=clock.now())) is same_member

@@ -163,3 +163,19 @@ def test_a_deputy_who_came_without_a_vote_is_asked_to_approve_for_their_member(
         drain()
     [letter] = (each for each in mails() if each.person_id == deputy.id)
     assert letter.subject.startswith("Approve the minutes")
+
+
+@pytest.mark.both_databases
+def test_minutes_do_not_wait_for_a_member_without_a_vote(browser, make):
+    meeting = make.BodyMeeting(
+        body__kind=BodyKind.ASSEMBLY, starts_at=days(-1), state=BodyMeetingState.HELD
+    )
+    make.AgendaItem(meeting=meeting, minutes_text="All agreed.")
+    firm, friends = make.voting_member(), make.voting_member(votes=0)
+    for member in (firm, friends):
+        make.MemberAttendance(meeting=meeting, organisation=member, presence=Presence.PRESENT)
+    browser.sign_in(make.staff("membership"))
+    browser.press("governance.meeting", "Send the minutes", id=meeting.id)
+    browser.sign_in(make.colleague(firm))
+    browser.press("governance.minutes", "Approve the minutes", id=meeting.id)
+    assert meeting.state is BodyMeetingState.APPROVED
