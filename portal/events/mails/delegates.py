@@ -51,9 +51,13 @@ UNANSWERED = N_(
 )
 
 
-def approval_letters(delegate: Delegate) -> list[Letter]:
-    """Tell that somebody may come, into a place or onto the waiting list."""
-    return to_both(delegate, OWN[delegate.state], OF_OTHERS[delegate.state])
+def approval_letters(delegate: Delegate, for_vacancy: Iterable[Person] = ()) -> list[Letter]:
+    """Tell that somebody has a place or waits for one; also those asked who comes instead."""
+    other = OF_OTHERS[delegate.state]
+    return [
+        *to_both(delegate, OWN[delegate.state], other),
+        *(to_representative(delegate, each, other) for each in for_vacancy),
+    ]
 
 
 def acceptance_letters(delegate: Delegate) -> list[Letter]:
@@ -260,7 +264,7 @@ def vacancy_letter(delegate: Delegate, person: Person) -> Letter:
     if stayed_behind(delegate):
         held = [HELD_UNTIL] if delegate.state is DelegateState.OFFERED else []
         words = replace(words, paragraphs=(opening, *held))
-    return ask_representative(delegate, person, words)
+    return ask_representative(delegate, person, words, name="")
 
 
 def vacant_place_offered(delegate: Delegate, person: Person) -> Letter:

@@ -37,6 +37,7 @@ from portal.platform.mail import is_unreachable
 from portal.platform.names import are_called
 from portal.platform.organisations import ended_in_merge, has_left
 from portal.platform.paging import Order, PageOfRows, page, select_count
+from portal.platform.personal_data import ERASED
 
 #: How many delegates fit in one file, are written to at once, and are counted.
 MOST_IN_FILE, MOST_CHOSEN, MOST_COUNTED = 5000, 200, 1000
@@ -231,6 +232,11 @@ def holder_has_left(delegate: Delegate, *, now: datetime) -> bool:
         is_gone = has_left(person_id, company_id, now=now)
         return is_gone and not ended_in_merge(person_id, company_id)
     return is_given_up(delegate)
+
+
+def is_erased(delegate: Delegate) -> bool:
+    """Tell whether the holder of a place was erased."""
+    return delegate.email.endswith(f"@{ERASED}")
 
 
 def is_given_up(delegate: Delegate) -> bool:

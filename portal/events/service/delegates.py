@@ -17,6 +17,7 @@ from portal.events.queries.delegates import (
     current_address,
     details_of,
     holder_has_left,
+    is_erased,
     is_given_up,
     owners_of,
     registered_addresses,
@@ -89,7 +90,7 @@ def approve_delegate(
         join_waiting_list([delegate], event, now=now)
     step = make_step(delegate, move, actor=actor, now=now)
     record_action(DelegateAction.APPROVED, delegate, actor=actor, now=now, step=step)
-    mail.queue(*letters.approval_letters(delegate))
+    mail.queue(*letters.approval_letters(delegate, people_for_vacancy(delegate, now=now)))
 
 
 def require_ticket(delegate: Delegate, seen: str | None) -> None:
@@ -360,6 +361,8 @@ def reinstate_delegate(
         raise Refused(STILL_THERE)
     if holder_has_left(delegate, now=now):
         raise Refused(HAS_LEFT)
+    if is_erased(delegate):
+        raise Refused(HAS_ENDED)
     again = Attendee(
         name=delegate.name,
         email=current_address(delegate),

@@ -10,6 +10,7 @@ from portal.events.mails.delegates import vacancy_letter
 from portal.events.queries.delegates import IS_VACANT, PASSED_ON
 from portal.events.queries.eligibility import is_of
 from portal.events.service.delegates import end_delegate, save_former_holder
+from portal.events.service.notifications import owners_of_vacancy
 from portal.extensions import db
 from portal.models import (
     ACTIVE_STATES,
@@ -24,7 +25,7 @@ from portal.models import (
     Person,
 )
 from portal.platform import mail
-from portal.platform.organisations import ended_in_merge, people_who_bind
+from portal.platform.organisations import ended_in_merge
 from portal.platform.personal_data import former_addresses
 
 
@@ -71,11 +72,15 @@ def give_up_places(person_id: UUID, organisation_id: UUID, *, now: datetime) -> 
         .with_for_update(of=Delegate)
     )
     for delegate in db.session.scalars(theirs).all():
-        delegate.person_id, delegate.updated_at = None, now
-        delegate.sequence += 1
-        save_former_holder(delegate, person_id, now=now)
-        people = people_who_bind(organisation_id, now=now)
-        mail.queue(*(vacancy_letter(delegate, person) for person in people))
+        vacate_place(delegate, person_id, now=now)
+
+
+def vacate_place(delegate: Delegate, holder_id: UUID, *, now: datetime) -> None:
+    """Take a company's place from its holder, and ask the company who comes instead."""
+    delegate.person_id, delegate.updated_at = None, now
+    delegate.sequence += 1
+    save_former_holder(delegate, holder_id, now=now)
+    mail.queue(*(vacancy_letter(delegate, each) for each in owners_of_vacancy(delegate, now=now)))
 
 
 def of_merged_accounts(person_id: UUID) -> ColumnElement[bool]:
@@ -114,7 +119,7 @@ def follow_rename(organisation_id: UUID, *, now: datetime) -> None:
 def end_with_account(person: Person, *, now: datetime) -> None:
     """Withdraw somebody from the events to come that they attend by themselves, without a letter.
 
-    What a company booked stays the company's.
+    What a company booked stays the company's, and is vacant: also where they had no role in it.
     """
     merge = select(MergeRecord.id).filter_by(lost_person_id=person.id, state=MergeState.DONE)
     # A merge ends an account too: it keeps the places, and has no former addresses before its end.
@@ -136,3 +141,11 @@ def end_with_account(person: Person, *, now: datetime) -> None:
         end_delegate(
             delegate, "withdraw", action, letters_to=lambda _delegate: [], actor=PORTAL, now=now
         )
+    booked = select(Delegate).where(
+        (Delegate.person_id == person.id) | (detached & ~IS_VACANT),
+        Delegate.organisation_id.is_not(None),
+        Delegate.state.in_(ACTIVE_STATES),
+        Delegate.event.has(Event.ends_at > now),
+    )
+    for delegate in db.session.scalars(booked.order_by(Delegate.id).with_for_update()).all():
+        vacate_place(delegate, person.id, now=now)

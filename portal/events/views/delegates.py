@@ -67,6 +67,7 @@ def delegate(delegate: Delegate) -> ResponseReturnValue:
         moves={move.name for move in DELEGATE.open_to(delegate, actor=actor)},
         active=delegate.state in ACTIVE_STATES,
         has_left=queries.holder_has_left(delegate, now=now),
+        is_erased=queries.is_erased(delegate),
         may_bind=policy.binds_delegate(actor, delegate),
         may_correct=policy.speaks_for_delegate(actor, delegate),
         may_run=policy.manages_delegate(actor, delegate),

@@ -9,6 +9,7 @@ from sqlalchemy import or_, select
 from portal.core import clock
 from portal.extensions import db
 from portal.members.audit_actions import MemberAction
+from portal.members.memberships.service.immediate_changes import answer_request
 from portal.members.memberships.service.memberships import (
     add_period,
     audit_membership,
@@ -39,10 +40,11 @@ def unite_memberships(
     for membership in sorted((ending, going_on), key=lambda row: row.id):
         lock_membership(membership, now=now)
     for period in periods_to_carry(ending, going_on, day=day):
-        add_period(going_on, period.tier, (period.from_on, period.to_on))
+        carried = add_period(going_on, period.tier, (period.from_on, period.to_on))
         audit_membership(
             MemberAction.MEMBERSHIP_RENEWED, going_on, tier=period.tier, actor=actor, now=now
         )
+        answer_request(carried, actor=actor, now=now)
     end_membership(ending, day, reason=EndReason.MERGED, actor=actor, now=now)
 
 

@@ -24,6 +24,7 @@ from portal.models import (
     PrivacyRequest,
     StaffGrant,
     Succession,
+    SuccessionCause,
     SuccessionState,
 )
 from portal.models.members.privacy import PrivacyState
@@ -70,6 +71,9 @@ def merge(survivor: Person, duplicate: Person, *, actor: Actor, now: datetime) -
     )
     doubles = (Succession.person_id == duplicate.id, Succession.organisation_id.in_(asked_of_both))
     successions.cancel_successions(*doubles, actor=actor, now=now)
+    # A block or letters that come back end with the account; a role that is left empty stays so.
+    away = (Succession.person_id == duplicate.id, Succession.cause != SuccessionCause.LEFT)
+    successions.cancel_successions(*away, actor=actor, now=now)
     interests.unite_interests(survivor, duplicate)
     consultations.drop_unsent(survivor, duplicate, now=now)
     reference_rules.apply_rules(survivor, duplicate, stay=interests.rows_that_stay(survivor))

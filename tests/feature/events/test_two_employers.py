@@ -178,3 +178,11 @@ def test_an_offer_to_somebody_who_left_can_be_accepted_for_a_colleague(app, brow
     page = browser.get("events.delegate", id=waiting.id)
     assert advice in page.main.text
     assert page.select_one(".above a")["href"].endswith(f"?for={firm.id}")
+
+
+def test_the_company_hears_that_a_vacant_request_is_approved(browser, session, make, left):
+    left.place.state, other = DelegateState.REQUESTED, make.colleague(left.firm)
+    browser.sign_in(make.staff("events"))
+    browser.send("events.approve", id=left.place.id)
+    letter = session.scalars(select(OutgoingMail).filter_by(person_id=other.id)).one()
+    assert letter.subject.startswith("Kari Nes has a place")

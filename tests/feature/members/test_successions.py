@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import Succession
+from portal.models import Affiliation, OutgoingMail, Succession
 from tests.feature.governance.merges import merge_people
 from tests.feature.members.test_leaving import mark_address
 
@@ -51,3 +51,33 @@ def test_an_earlier_absence_of_the_kept_account_leaves_a_merged_role_to_be_fille
     assert session.scalars(select(Succession.role).filter_by(state="open")).all() == [
         "administrator"
     ]
+
+
+def subjects_to(session, person):
+    return session.scalars(select(OutgoingMail.subject).filter_by(person_id=person.id)).all()
+
+
+@pytest.mark.parametrize("cause", ["unreachable", "blocked"])
+def test_who_goes_on_with_their_other_account_needs_no_successor(
+    app, browser, session, make, cause
+):
+    firm = make.Organisation()
+    kept, lost = (make.colleague(firm, role) for role in ("administrator", "representative"))
+    browser.sign_in(make.staff("administrator"))
+    if cause == "blocked":
+        browser.send("members.run_account", id=lost.id, move="block")
+    else:
+        mark_address(browser, session, lost, cause)
+    merge_people(app, session, make, kept, lost)
+    assert session.scalars(select(Succession.state)).all() == ["dropped"]
+
+
+def test_whose_role_ends_with_a_hand_over_is_told(browser, session, make):
+    firm = make.Organisation()
+    former, successor = make.colleague(firm), make.colleague(firm, "member")
+    role = session.scalar(select(Affiliation).filter_by(person_id=former.id))
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.change_role", {"role": "member"}, slug=firm.slug, id=role.id)
+    where = {"slug": firm.slug, "id": session.scalar(select(Succession.id))}
+    browser.fill("members.hand_over", {"successor": str(successor.id), "ends": "y"}, **where)
+    assert len(subjects_to(session, former)) == 2  # the lesser role, and its end

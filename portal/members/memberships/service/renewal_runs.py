@@ -20,9 +20,11 @@ from portal.members.memberships.service.tier_requests import close_fulfilled
 from portal.members.memberships.workflow import RENEWAL
 from portal.members.organisations.rules import memberships as memberships_rules
 from portal.models import (
+    OPEN_JOINING,
     PORTAL,
     Actor,
     Membership,
+    MembershipApplication,
     MembershipPeriod,
     MembershipTier,
     Organisation,
@@ -101,7 +103,7 @@ def renew_members(
     of_lines = Organisation.id.in_([line.organisation_id for line in lines])
     companies = {row.id: row for row in db.session.scalars(select(Organisation).where(of_lines))}
     tiers = {tier.id: tier for tier in cluster.tiers()}
-    today = cluster.today(now=now)
+    today, applying = cluster.today(now=now), applicants_among(list(companies))
     good = [
         line
         for line in lines
@@ -110,12 +112,23 @@ def renew_members(
         and still_fits(members[line.membership_id], today=today, to_on=line.to_on)
         and is_whole_or_last(line, members[line.membership_id], tiers[line.tier_id])
         and companies[line.organisation_id].confirmed_at is not None
+        and line.organisation_id not in applying
     ]
     db.session.add_all(period_of(line, now=now) for line in good)
     for line in good:
         member, tier = members[line.membership_id], tiers[line.tier_id]
         audit_membership(MemberAction.MEMBERSHIP_RENEWED, member, tier=tier, actor=actor, now=now)
         yield line, companies[line.organisation_id]
+
+
+def applicants_among(organisation_ids: Sequence[UUID]) -> set[UUID]:
+    """Return who has lapsed and applied since the preview: the answer gives their period."""
+    sent = select(MembershipApplication.organisation_id).where(
+        MembershipApplication.organisation_id.in_(organisation_ids),
+        MembershipApplication.state.in_(OPEN_JOINING),
+        MembershipApplication.submitted_at.is_not(None),
+    )
+    return set(db.session.scalars(sent))
 
 
 def lock_members(ids: Sequence[UUID]) -> dict[UUID, Membership]:

@@ -294,6 +294,13 @@ def announce_role(row: Affiliation, *, actor: Actor, now: datetime) -> None:
         mail.queue(*(role_changed(row, person) for person in concerned))
 
 
+def announce_end(row: Affiliation, *, actor: Actor, now: datetime) -> None:
+    """Tell somebody that their role is about to end, unless they end it themselves."""
+    if row.person_id != actor.id:
+        concerned = people_to_notify(row.organisation_id, Person.id == row.person_id, now=now)
+        mail.queue(*(role_ended(row.organisation, person) for person in concerned))
+
+
 def end_affiliation(row: Affiliation, *, actor: Actor, now: datetime) -> None:
     """End what somebody is in an organisation, and at once all that it gave.
 
@@ -302,9 +309,7 @@ def end_affiliation(row: Affiliation, *, actor: Actor, now: datetime) -> None:
     lock_organisation(row.organisation_id)
     db.session.refresh(row)
     guard_last(row, actor=actor)
-    if row.person_id != actor.id:
-        concerned = people_to_notify(row.organisation_id, Person.id == row.person_id, now=now)
-        mail.queue(*(role_ended(row.organisation, person) for person in concerned))
+    announce_end(row, actor=actor, now=now)
     leave_organisation(row, actor=actor, now=now)
     about = affiliation_audit_context(row, actor=actor)
     audit.record(MemberAction.AFFILIATION_ENDED, row, actor=actor, now=now, about=about)

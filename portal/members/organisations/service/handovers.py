@@ -48,6 +48,7 @@ def hand_over(
     former = holder_affiliation(row)
     if ends and former is not None:
         affiliations.guard_last(former, actor=actor)
+        affiliations.announce_end(former, actor=actor, now=now)
         uncovered = former.role not in COVERS[row.role]
         affiliations.leave_organisation(former, actor=actor, now=now, succeeds=uncovered)
     about = succession_audit_context(row, step, actor=actor, note=successor.name)

@@ -5,7 +5,8 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from portal.models import AuditEvent, MergeRecord
+from portal.models import AuditEvent, MergeRecord, TierRequest
+from tests.feature.governance.merges import merge_organisations
 from tests.feature.members.memberships import test_corrected_years
 from tests.feature.members.memberships.test_corrected_years import NEXT_YEAR, YEAR
 
@@ -74,3 +75,15 @@ def test_another_kind_other_days_and_a_notice_are_left_to_staff(make, member, me
     ):
         assert merge(lost, kept) == [BY_HAND]
     assert spans(kept) == [YEAR]
+
+
+def test_a_year_that_comes_along_answers_who_asked_for_it(
+    app, browser, session, make, member, silver, time_machine
+):
+    time_machine.move_to("2026-11-10T09:00:00+01:00", tick=False)
+    kept, lost = member(YEAR), member(YEAR, NEXT_YEAR)
+    browser.sign_in(make.colleague(kept.organisation))
+    answers = {"tier": str(silver.id), "takes": "next_period"}
+    browser.fill("members.ask_about_membership", answers, slug=kept.organisation.slug)
+    merge_organisations(app, session, make, kept.organisation, lost.organisation)
+    assert session.scalar(select(TierRequest.state)) == "granted"

@@ -387,3 +387,23 @@ def test_who_is_suspended_or_unconfirmed_since_the_preview_is_not_renewed(
     session.expire_all()
     assert session.scalar(select(RenewalLine.outcome)) is RenewalOutcome.SKIPPED
     assert len(row.periods) == 1
+
+
+def test_who_lapsed_and_applied_since_the_preview_is_not_renewed(
+    browser, session, make, member, silver, work, time_machine
+):
+    time_machine.move_to("2027-01-20T09:00:00+01:00", tick=False)
+    row = member(YEAR)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.new_renewals", {"last_from": "2026-12-01", "last_until": "2026-12-31"})
+    work()
+    time_machine.move_to("2027-04-10T09:00:00+01:00", tick=False)
+    boss = make.colleague(row.organisation)
+    draft = make.MembershipApplication(organisation=row.organisation, applicant=boss, tier=silver)
+    browser.sign_in(boss)
+    browser.fill("members.send_joining", {"accepts": "y"}, id=draft.id)
+    browser.sign_in(make.staff("membership"))
+    browser.press("members.renewal_run", "Renew 1 member", id=session.scalar(select(RenewalRun.id)))
+    work()
+    browser.fill("members.approve_joining", id=draft.id)
+    assert draft.state == "approved"
