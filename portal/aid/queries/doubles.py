@@ -93,6 +93,24 @@ def entered_with_place(grants: Sequence[PastedGrant]) -> Sequence[PastedGrant]:
     ]
 
 
+def names_declared_before(grants: Sequence[PastedGrant]) -> Sequence[str]:
+    """Name the companies of a list that have aid from others of a line's day and sum already."""
+    of_others = [each for each in grants if each.grantor]
+    lines = select(Organisation.id, AidEntry.granted_on, AidEntry.amount, AidEntry.currency)
+    query = join_organisation(lines).where(
+        Organisation.id.in_({each.organisation.id for each in of_others}),
+        AidEntry.kind == AidKind.DECLARED,
+        left_of(AidEntry.cents) > 0,
+    )
+    known = {tuple(row) for row in db.session.execute(query)}
+    names = {
+        each.organisation.display_name
+        for each in of_others
+        if (each.organisation.id, each.granted_on, each.amount, each.currency) in known
+    }
+    return sorted(names)
+
+
 def names_with_both(organisation_ids: Collection[UUID]) -> Sequence[str]:
     """Name the organisations that have our aid with a place, and earlier aid of ours without."""
     ours = select_our_grants(organisation_ids).add_columns(Organisation.display_name)

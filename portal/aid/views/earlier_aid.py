@@ -30,6 +30,10 @@ MAY_COUNT_TWICE = N_(
     "Check that nothing counts twice for %(companies)s: there is aid with a place in a cohort, and"
     " earlier aid without one. If they are the same, take back the line without a place."
 )
+DECLARED_TWICE = N_(
+    "%(companies)s: aid from others with the same sum and day was on the account already. If it is"
+    " the same aid, take back one of the lines."
+)
 #: A message has to fit into the cookie.
 MOST_NAMED = 30
 
@@ -103,10 +107,14 @@ def enter_list(form: EarlierListForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("aid/list.html")
     basis = queries.scheme(form.scheme.data)
+    twice = doubles.names_declared_before(queries.not_entered(form.grants, basis))
     new = ledger.enter_lines(form.grants, basis, actor=current_actor(), now=request_time())
     if new:
         flash(ngettext("One grant is entered.", "%(num)s grants are entered.", new))
         warn_of_doubles(each.organisation for each in form.grants if not each.grantor)
+    if twice:
+        warning = Sentence(DECLARED_TWICE, {"companies": list_names(twice, most=MOST_NAMED)})
+        flash(translate_sentence(warning), "wait")
     if skipped := len(form.grants) - new:
         flash(ngettext("One was there already.", "%(num)s were there already.", skipped))
     if lines := [str(each.line) for each in form.grants if each.is_shortened]:

@@ -18,6 +18,7 @@ NEW_START = N_("“%(cohort)s” has a new first day: %(starts)s")
 WAS_TO_BEGIN = N_("“%(cohort)s” was to begin on %(before)s. It runs from %(starts)s to %(ends)s.")
 NEW_END = N_("“%(cohort)s” has a new last day: %(ends)s")
 WAS_TO_END = N_("“%(cohort)s” was to end on %(before)s. It runs from %(starts)s to %(ends)s.")
+HAS_PLACE = N_("%(company)s has a place in “%(cohort)s”, which runs from %(starts)s.")
 SIGN_FIRST = N_("Sign the agreement on its page first: it says what the place includes.")
 TEAM = Sentence(N_("the programme team"))
 OPEN = Sentence(N_("Open the milestone"))
@@ -61,13 +62,19 @@ def manager_notice(cohort: Cohort, manager: Person) -> Letter:
 def welcome(participation: Participation, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell a company that staff have taken it into a cohort."""
     paragraphs: tuple[str, ...] = (
-        N_("%(company)s has a place in “%(cohort)s”, which runs from %(starts)s."),
+        HAS_PLACE,
         N_("Name the person who is responsible for it on your side, so that we know whom to"
            " write to."),
     )  # fmt: skip
     if participation.agreement:
         paragraphs += (SIGN_FIRST,)
     words = (N_("Welcome to “%(cohort)s”"), paragraphs)
+    return [about_company(participation, person, words) for person in people]
+
+
+def signature_request(participation: Participation, people: Iterable[Person]) -> Sequence[Letter]:
+    """Ask a company to sign the agreement that was written after it was taken in."""
+    words = (N_("Sign the agreement for “%(cohort)s”"), (HAS_PLACE, SIGN_FIRST))
     return [about_company(participation, person, words) for person in people]
 
 

@@ -50,6 +50,7 @@ from portal.programmes.queries.interviews import free_times, taken_time
 from portal.programmes.queries.offers import lock_open_offer
 from portal.programmes.queries.reviews import reviewers_who_owe
 from portal.programmes.rules import cohort_endings as rules
+from portal.programmes.rules.calls import too_late
 from portal.programmes.rules.figure_times import SILENT_AFTER, is_same_time
 from portal.programmes.service import (
     cohort_sessions,
@@ -62,6 +63,7 @@ from portal.programmes.service import (
 )
 from portal.programmes.service.deadlines import forget_reminder
 from portal.programmes.service.extensions import announce_cancellation, announce_resumption
+from portal.programmes.service.results import drop_barred_score
 from portal.programmes.service.withdrawal import end_open_application, release_interview_time
 from portal.programmes.workflow import (
     APPLICATION,
@@ -417,9 +419,12 @@ def reinstate_application(
     was_promised = event.before in {state.value for state in queries.PROMISED}
     before = ApplicationState.IN_REVIEW.value if was_promised else event.before or ""
     move = "end_unsent" if before == ApplicationState.DRAFT.value else "end_unanswered"
-    step = APPLICATION.undo(move, application, before, actor=actor)
     application.closed_reason = ""
     application.save_reason(None)
+    if move == "end_unsent" and too_late(application, now=now):
+        return  # it would lapse at once; more time opens it again
+    step = APPLICATION.undo(move, application, before, actor=actor)
+    drop_barred_score(application, actor=actor, now=now)
     about = AuditContext(
         organisation_id=application.organisation_id, step=step, note=plain_text(reason)
     )

@@ -12,6 +12,7 @@ from portal.models import (
     Application,
     ApplicationState,
     Call,
+    CallState,
     DeadlineExtension,
     Organisation,
     Person,
@@ -104,6 +105,8 @@ def announce_cancellation(call: Call, why: Quotation | str, *, now: datetime) ->
 
 def announce_resumption(call: Call, *, now: datetime) -> None:
     """Tell them that they have more time after all. Call it once applications are back."""
+    if call.state is not CallState.PUBLISHED:  # archived meanwhile
+        return
     for extension in unused_extensions(call, now=now):
         people = people_who_bind(extension.organisation_id, now=now)
         mail.queue(*letters.extension_notice(call, extension, people))

@@ -117,6 +117,8 @@ def plan_from_templates(
     companies = chosen_companies(cohort, ids, actor=actor)
     for company in sorted(companies, key=lambda each: each.id):
         lock(company)
+        if due_on:
+            milestones.require_likely_day(company, due_on, now=now)
     people = people_to_notify(companies, now=now)
     have_it = {each: queries.with_milestone(each, companies) for each in words}
     number = 0

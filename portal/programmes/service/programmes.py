@@ -25,6 +25,7 @@ from portal.platform import audit, mail
 from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.locks import lock
+from portal.platform.organisations import people_who_bind
 from portal.platform.versions import bump_version, require_version
 from portal.programmes import places
 from portal.programmes.audit_actions import ProgrammeAction
@@ -234,6 +235,8 @@ def write_agreement(
     if agreement.number == 1:
         for company in cohort_queries.nothing_to_sign(cohort):
             company.agreement = agreement
+            signers = people_who_bind(company.organisation_id, now=now)
+            mail.queue(*letters.signature_request(company, signers))
     about = AuditContext(details={"number": agreement.number})
     audit.record(ProgrammeAction.AGREEMENT_WRITTEN, cohort, actor=actor, now=now, about=about)
     return agreement

@@ -168,3 +168,14 @@ def test_confirming_a_link_warns_of_aid_that_both_companies_list(
     browser.send("aid.confirm_link", id=link.id)
     page = browser.get("aid.account", slug=link.child.slug)
     assert ("it counts twice now" in page.text) is is_twice
+
+
+def test_a_pasted_line_that_the_company_has_declared_is_warned_of(browser, session, make, place):
+    browser.sign_in(make.colleague(place.organisation))
+    browser.fill("aid.declare", OF_OTHERS, slug="fjordlyd")
+    browser.sign_in(make.staff("programmes"))
+    paste(browser, amount=4000, grantor="Fylket")
+    assert "same sum and day" not in browser.get("aid.index").text
+    paste(browser, grantor="Innovasjon Norge", purpose="Oppstartstilskudd")
+    assert session.scalar(select(func.sum(AidEntry.cents))) == 14_000_00
+    assert "Fjordlyd: aid from others with the same sum and day" in browser.get("aid.index").text

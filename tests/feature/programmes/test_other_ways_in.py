@@ -13,7 +13,7 @@ from portal.models import (
 )
 from portal.programmes import jobs
 from tests.factories import days
-from tests.feature.programmes.records import approved
+from tests.feature.programmes.records import approved, mails
 from tests.feature.programmes.report_data import made
 from tests.feature.programmes.test_funder_reports import numbers
 
@@ -205,3 +205,16 @@ def test_an_expired_offer_is_not_accepted_by_a_place_from_an_earlier_call(
     make.Application(call=make.Call(cohort=call.cohort), state="offer_lapsed", **sent)
     make.Participation(cohort=call.cohort, organisation=company, application=first)
     assert counted("selection.sent", "selection.accepted") == [2, 1]
+
+
+def test_who_came_before_there_was_an_agreement_is_told_to_sign_it(
+    browser, session, make, team, company, founder
+):
+    cohort = make.Cohort()
+    browser.sign_in(team)
+    answers = {"organisation": company.display_name, "reason": "From the fair."}
+    browser.fill("programmes.admit", answers, id=cohort.id)
+    for text in ("We help.", "We help you."):
+        browser.fill("programmes.write_agreement", {"text_en": text}, id=cohort.id)
+    subjects = [subject for to, subject in mails(session) if to == founder.email]
+    assert subjects == ["Welcome to “Spring cohort”", "Sign the agreement for “Spring cohort”"]

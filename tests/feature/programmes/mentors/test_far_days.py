@@ -1,9 +1,9 @@
 """Days with a mistyped year, or after a cohort's last."""
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import func, select
 
-from portal.models import Milestone, MilestoneState, OutgoingMail, SessionState
+from portal.models import Milestone, MilestoneState, OutgoingMail, ParticipationState, SessionState
 from portal.platform import jobs
 from tests.factories.base import days
 from tests.feature.programmes.report_data import made
@@ -153,3 +153,17 @@ def test_a_company_is_warned_of_a_time_after_its_cohort(
     browser.sign_in(founder)
     page = browser.get("mentors.book", id=free.id)
     assert ("This is after the last day of “Spring cohort”" in page.text) is warned
+
+
+@pytest.mark.parametrize(("after_cohort", "status"), [(300, 302), (3650, 422)])
+def test_no_cohort_is_given_a_milestone_in_a_mistyped_year(
+    browser, session, make, team, after_cohort, status
+):
+    cohort = make.Cohort(ends_on=days(400).date())
+    make.MilestoneTemplate(programme_id=cohort.programme_id, title="Ten", days_after=60)
+    make.Participation(cohort=cohort, state=ParticipationState.ACTIVE)
+    browser.sign_in(team)
+    day = {"due_on": str(days(400 + after_cohort).date())}
+    page = browser.fill("programmes.give_milestone", day, id=cohort.id, expect=status)
+    assert bool(page.select("#due_on-error")) is (status == 422)
+    assert session.scalar(select(func.count(Milestone.id))) == (status == 302)

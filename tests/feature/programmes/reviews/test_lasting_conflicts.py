@@ -291,3 +291,21 @@ def test_who_reviewed_with_a_merged_account_is_given_other_applications(
     merge_people(app, session, make, kept, review.reviewer.person)
     browser.sign_in(team)
     assert give(browser, session, other.application, reviewer)
+
+
+def test_an_agreed_score_of_a_barred_colleague_goes_when_the_cohort_comes_back(
+    browser, session, make, team, read, decide
+):
+    application = read("Alfa", 40.0, 30.0)[0].application
+    cohort_id = application.call.cohort_id
+    browser.sign_in(team)
+    own = give(browser, session, application, make.Reviewer(stage=read.stage, person=team))
+    browser.fill("programmes.agree_on_score", {"agreed": "95", "reason": "Fine"}, id=application.id)
+    browser.fill("programmes.ties", {"kind": "family", "note": "My brother"}, id=own.id)
+    decide(application, "waitlist")
+    browser.press("programmes.reviewers", "May not read it", id=read.stage.id)
+    browser.fill("programmes.end_cohort", {"reason": "No funding."}, id=cohort_id, move="cancel")
+    browser.sign_in(make.staff("programmes"))
+    browser.fill("programmes.reopen_cohort", {"reason": "New funding."}, id=cohort_id)
+    assert application.state is ApplicationState.IN_REVIEW
+    assert session.scalars(select(StageResult.score)).one() == 35
