@@ -71,7 +71,8 @@ WAYS = {
     ),
     "programmes.begin_companies": To(values=RUNNING, quiet=True),  # all there have begun
     "programmes.give_milestone": To(
-        values=RUNNING, body=CHOSEN | {"template_ids": "{template}", "due_on": "2040-01-01"}
+        values=RUNNING,
+        body=CHOSEN | {"template_ids": "{template}", "due_on": str(days(200).date())},
     ),
     "programmes.plan_cohort_session": To(values=RUNNING, body=MEETING),
     "programmes.cohort_sessions": To(values=RUNNING),

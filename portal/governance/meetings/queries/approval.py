@@ -51,12 +51,14 @@ IS_DISPUTED = or_(
 class MembersOnMinutes:
     """What the reader's own members said of minutes, who asks for a correction, and who is silent.
 
-    `waiting` is how many members have not approved minutes that wait for it.
+    `waiting` is how many members have not approved minutes that wait for it, and `has_approval`
+    whether any member has approved them.
     """
 
     own: Sequence[MemberAttendance] = ()
     disputing: Sequence[MemberAttendance] = ()
     waiting: int = 0
+    has_approval: bool = False
 
     @property
     def approves(self) -> bool:
@@ -108,18 +110,19 @@ def members_on_minutes(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> 
     awaits_approval = meeting.state is BodyMeetingState.MINUTED
     waiting = select_waiting(meeting, now=now).scalar_subquery() if awaits_approval else literal(0)
     rows = db.session.execute(
-        select(waiting, MemberAttendance)
+        select(waiting, has_approval(MemberAttendance, meeting), MemberAttendance)
         .select_from(BodyMeeting)
         .outerjoin(MemberAttendance, is_listed)
         .where(BodyMeeting.id == meeting.id)
         .options(joinedload(MemberAttendance.organisation))
         .order_by(MemberAttendance.id)
     ).all()
-    attendances = [row for _waiting, row in rows if row]
+    attendances = [row for *_totals, row in rows if row]
     return MembersOnMinutes(
         own=[row for row in attendances if actor.represents(row.organisation_id)],
         disputing=[row for row in attendances if row.correction],
         waiting=rows[0][0],
+        has_approval=rows[0][1],
     )
 
 
@@ -185,11 +188,16 @@ def is_disputed(meeting: BodyMeeting) -> bool:
 
 def is_approved_by_any(meeting: BodyMeeting) -> bool:
     """Tell whether anybody, or any member, has approved the minutes that were sent last."""
-    approvals = (
-        exists().where(answer.meeting_id == meeting.id, answer.approved_number.is_not(None))
-        for answer in (MeetingAttendance, MemberAttendance)
-    )
+    approvals = has_approval(MeetingAttendance, meeting), has_approval(MemberAttendance, meeting)
     return bool(db.session.scalar(select(or_(*approvals))))
+
+
+def has_approval(
+    answer: type[MeetingAttendance | MemberAttendance], meeting: BodyMeeting
+) -> ColumnElement[bool]:
+    """Return the condition that one of the people, or of the members, has approved the minutes."""
+    approved = (answer.meeting_id == meeting.id, answer.approved_number.is_not(None))
+    return exists().where(*approved).correlate(None)
 
 
 def approved_without_counts() -> Sequence[UUID]:

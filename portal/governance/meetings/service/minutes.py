@@ -408,18 +408,17 @@ def ask_correction(meeting: BodyMeeting, text: str, *, actor: Actor, now: dateti
     mail.queue(*letters.correction_asked(meeting, leaders, text=text, by=actor, now=now))
 
 
-def is_reading_over(minutes: MeetingMinutes, *, waits: bool, now: datetime) -> bool:
+def is_reading_over(minutes: MeetingMinutes, *, is_complete: bool, now: datetime) -> bool:
     """Tell whether the week to read minutes is over, or some approved and the rest have left."""
-    if minutes.created_at + rules.SILENCE <= now:
-        return True
-    return not waits and approval.is_approved_by_any(minutes.meeting)
+    return is_complete or minutes.created_at + rules.SILENCE <= now
 
 
 def close_approval(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> None:
     """Approve the minutes by default after a week, or once they wait for nobody any more."""
     lock(meeting)
     minutes = require_found(latest_minutes(meeting))
-    if not is_reading_over(minutes, waits=is_waited_for(meeting, now=now), now=now):
+    is_complete = not is_waited_for(meeting, now=now) and approval.is_approved_by_any(meeting)
+    if not is_reading_over(minutes, is_complete=is_complete, now=now):
         raise Refused(Sentence(rules.WAIT, {"day": minutes.created_at + rules.SILENCE}))
     if approval.is_disputed(meeting):
         raise Refused(CORRECT_FIRST)

@@ -116,21 +116,25 @@ def minutes(meeting: BodyMeeting) -> ResponseReturnValue:
         approves=may_approve and answers,
         corrects=(may_approve or bool(came)) and answers,
         moves={name for name in ("reopen", "settle") if MEETING.offers(name, meeting, actor=actor)},
-        settled=minuted and is_undisputed(read, members.disputing, waits=waits, now=now),
+        settled=minuted and is_undisputed(read, members, waits=waits, now=now),
         panels=of_meeting(meeting, actor=actor, now=now),
     )  # fmt: skip
 
 
 def is_undisputed(
     read: queries.ReadableMinutes,
-    disputing: Sequence[MemberAttendance],
+    members: approval.MembersOnMinutes,
     *,
-    waits: bool = True,
+    waits: bool,
     now: datetime,
 ) -> bool:
     """Tell whether the time to read the minutes is over, and nobody asks for a correction."""
-    is_disputed = disputing or any(row.correction for row in read.attendances)
-    return not is_disputed and service.is_reading_over(read.minutes, waits=waits, now=now)
+    if members.disputing or any(row.correction for row in read.attendances):
+        return False
+    approved = members.has_approval or any(
+        row.approved_number is not None for row in read.attendances
+    )
+    return service.is_reading_over(read.minutes, is_complete=approved and not waits, now=now)
 
 
 def corrections(
