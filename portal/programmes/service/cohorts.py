@@ -377,6 +377,8 @@ def return_to_waiting_list(
         wait_again(application, actor=actor, now=now)
     why, people = participation.quote_reason(reason), applicants_to_notify(came_by, now=now)
     mail.queue(*decision_letters.waits_again(came_by, why, people))
+    others = [each for each in people_to_tell(participation, now=now) if each not in people]
+    mail.queue(*letters.taken_out(participation, others))
 
 
 def wait_again(application: Application, *, actor: Actor, now: datetime) -> None:

@@ -248,6 +248,8 @@ def move_session(
     require_permission(policy.hosts_session(actor, session))
     if when.starts_at <= now:
         raise Mistake("starts_at", PAST)
+    if session.mentor.person.state is not PersonState.ACTIVE:
+        raise Mistake("starts_at", BLOCKED)
     require_not_away(session.mentor, when, actor=actor)
     if session.participation:
         lock_organisation(session.participation.organisation_id)

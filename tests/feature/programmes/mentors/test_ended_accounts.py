@@ -81,3 +81,16 @@ def test_a_mentor_who_is_blocked_gets_no_letter(browser, session, mentoring, tea
     browser.sign_in(team)
     browser.press("mentors.mentoring", "End", id=mentoring.id)
     assert [to for to, _subject in mails(session)] == [founder.email]
+
+
+def test_a_time_with_a_mentor_who_is_blocked_is_not_moved(
+    browser, session, make, mentor, place, ola, team
+):
+    booked = make.MentorSession(
+        mentor=mentor, participation=place, state=SessionState.BOOKED, starts_at=days(4)
+    )
+    ola.state = PersonState.BLOCKED
+    browser.sign_in(team)
+    later = {"starts_at": f"{days(6):%Y-%m-%dT12:00}"}
+    page = browser.fill("mentors.move", later, id=booked.id, expect=422)
+    assert ("account is blocked" in page.text, mails(session)) == (True, [])

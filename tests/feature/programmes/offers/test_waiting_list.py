@@ -166,6 +166,18 @@ def test_who_was_taken_in_by_mistake_waits_again_where_it_waited(
     assert mails(session)[-1] == ("brim@example.org", subject)
 
 
+def test_who_was_responsible_but_no_applicant_hears_that_the_place_is_gone(
+    browser, session, make, taken_in
+):
+    taken_in.responsible = make.colleague(taken_in.organisation, "member", email="ida@example.org")
+    before = len(mails(session))
+    browser.fill("programmes.end_participation", AGAIN, id=taken_in.id)
+    assert sorted(mails(session)[before:]) == [
+        ("brim@example.org", "You are on the waiting list for “Spring cohort” again"),
+        ("ida@example.org", "Brim is not in “Spring cohort”: it was our mistake"),
+    ]
+
+
 def test_a_company_that_was_taken_in_by_mistake_is_gone_until_something_happened(
     browser, session, make, call, company, founder, team
 ):
