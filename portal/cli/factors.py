@@ -8,6 +8,7 @@ from portal.core import clock
 from portal.core.addresses import email_address
 from portal.members.accounts.service import factor_removals
 from portal.members.privacy.queries.requests import person_by_address
+from portal.models import PersonState
 from portal.platform.database import transaction
 
 
@@ -26,4 +27,8 @@ def take_factors(address: str) -> None:
         if person is None:
             raise click.ClickException(f"Nobody has the address {address}.")
         factor_removals.remove_by_command(person, now=clock.now())
-    click.echo(f"{address} signs in with the password alone now, and sets up something new.")
+        is_blocked = person.state is PersonState.BLOCKED
+    if is_blocked:
+        click.echo(f"The factors are gone, but {address} is blocked: an administrator unblocks it.")
+    else:
+        click.echo(f"{address} signs in with the password alone now, and sets up something new.")

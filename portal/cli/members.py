@@ -16,6 +16,7 @@ from portal.core import clock
 from portal.core.addresses import email_address
 from portal.core.errors import Refused
 from portal.extensions import db
+from portal.members.accounts.queries import email_owners
 from portal.members.imports import apply, queries, rules, service
 from portal.members.imports.plan.preview import preview_row
 from portal.members.imports.plan.row_plan import RowPlan
@@ -35,10 +36,12 @@ from portal.members.imports.reader.layout import (
 from portal.members.imports.reader.values import RowFinding, read_row
 from portal.models import (
     Actor,
+    ImportRow,
     ImportState,
     ImportVerdict,
     MemberImport,
     Person,
+    RegisterMark,
 )
 from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
@@ -47,6 +50,7 @@ from portal.platform.spreadsheets import Rows, Table
 
 DAY = click.DateTime(["%Y-%m-%d"])
 TWO = "It makes members of a kind that two have to approve. Somebody else confirms it at"
+SILENT = "The register of companies did not answer, so some rows are not checked against it."
 
 
 @click.group()
@@ -154,7 +158,8 @@ def preview_import(table: Table, people_below: str | None) -> None:
         read_row(fill_down(cells, above.get(at, ()), columns), columns, defaults, number=at)
         for at, cells in rows
     ]
-    look_up(values)
+    if look_up(values):
+        click.echo(SILENT)
     with transaction(writing=False):
         plans = list(plan_rows(values, defaults, now=clock.now()))
         own_rows = list(service.find_own_rows(plans, now=clock.now()))
@@ -181,13 +186,18 @@ def say_plan(plan: RowPlan) -> None:
     """Say what one row would do, or what is wrong with it."""
     number = plan.values.number
     if mark := mark_of(plan.values):
-        click.echo(f"Row {number}: {translate(mark.label)}, says the register of companies")
+        say_mark(number, mark)
     for step in plan.steps:
         click.echo(f"Row {number}: {translate_sentence(step)}")
     for finding in plan.findings:
         click.echo(
             f"Row {number}, {finding_text(translate(LABELS.get(finding.field, '')), finding)}"
         )
+
+
+def say_mark(number: int, mark: RegisterMark) -> None:
+    """Say why the register of companies marks a row."""
+    click.echo(f"Row {number}: {translate(mark.label)}, says the register of companies")
 
 
 def finding_text(name: str, finding: RowFinding) -> str:
@@ -220,7 +230,9 @@ def acting_staff(by: str | None) -> Actor:
     """Find in whose name the list is brought in; without an address the one administrator."""
     now = clock.now()
     staff = queries.select_importers(now=now)
-    staff = staff.where(Person.email == email_address(by)) if by else staff
+    if by:
+        holder = email_owners.select_holder(email_address(by)).with_only_columns(Person.id)
+        staff = staff.where(Person.id.in_(holder))
     people = db.session.scalars(staff.limit(2)).all()
     if len(people) != 1:
         raise click.ClickException(
@@ -244,10 +256,21 @@ def write_import(id: UUID) -> None:
             click.echo(f"{handled} of {total} rows written")
 
 
+def report_register(row: MemberImport) -> None:
+    """Say what the preview on the page says of the register of companies."""
+    if row.tallies.get("silent"):
+        click.echo(SILENT)
+    marked = queries.select_rows(row).where(ImportRow.mark.is_not(None))
+    for each in db.session.scalars(marked.order_by(ImportRow.number)):
+        if each.mark:
+            say_mark(each.number, each.mark)
+
+
 def report_import(id: UUID) -> None:
     """Say what became of the list, and what was refused and why."""
     with transaction(writing=False):
         row = db.session.get_one(MemberImport, id)
+        report_register(row)
         for each in queries.refused_rows(row):
             for heading, finding in preview_row(each, row).findings:
                 click.echo(f"Row {each.number}, {finding_text(heading, finding)}")

@@ -7,21 +7,36 @@ import click
 from sqlalchemy import select
 
 from portal.core import clock
+from portal.core.dates import is_meant
 from portal.core.errors import Refused
 from portal.extensions import db
 from portal.members.memberships.queries import renewals as renewals_queries
+from portal.members.memberships.queries.tier_requests import other_kind_is_asked
 from portal.members.memberships.rules.periods import renewal_count
 from portal.members.memberships.service import renewal_runs, renewals as renewals_service
-from portal.models import Actor, MembershipTier, RenewalOutcome, RenewalRun, RenewalVerdict
+from portal.models import (
+    Actor,
+    MembershipTier,
+    RenewalOutcome,
+    RenewalRun,
+    RenewalState,
+    RenewalVerdict,
+)
 from portal.platform.database import transaction
 from portal.platform.language import translate, translate_sentence
 
 #: So often is said how far it has come.
 EVERY = 1_000
+OTHER_KIND = (
+    "Another kind of membership is asked for at /admin/membership/requests, and not answered yet:"
+    " a run renews each member in the kind that it has, at that price."
+)
 
 
 def run_renewals(first: date, last: date, code: str | None, *, dry_run: bool, actor: Actor) -> None:
     """Begin a run, say what it would do, and do it: what is cut short here, the worker finishes."""
+    if not (is_meant(first) and is_meant(last)):
+        raise click.ClickException("Choose a year between 1900 and 2199.")
     try:
         run_id = begin_run(first, last, code, actor=actor)
         total = preview_run(run_id)
@@ -58,9 +73,12 @@ def begin_run(first: date, last: date, code: str | None, *, actor: Actor) -> UUI
 def preview_run(run_id: UUID) -> int:
     """Say whom the run would renew, and who is left out; return how many it would renew."""
     with transaction(writing=False):
-        tallies = db.session.get_one(RenewalRun, run_id).tallies
+        run = db.session.get_one(RenewalRun, run_id)
+        tallies, is_asked = run.tallies, other_kind_is_asked(run)
     for verdict in RenewalVerdict:
         click.echo(f"{translate(verdict.label)}: {tallies.get(verdict.value, 0)}")
+    if is_asked:
+        click.echo(OTHER_KIND)
     return renewal_count(tallies)
 
 
@@ -71,9 +89,11 @@ def renew_batches(run_id: UUID, total: int) -> None:
         with transaction():
             more = renewal_runs.renew_batch(run_id, now=clock.now())
             run = db.session.get_one(RenewalRun, run_id)
-            handled, tallies = run.handled, run.tallies
+            handled, tallies, state = run.handled, run.tallies, run.state
         if handled - reported >= EVERY or (not more and handled > reported):
             reported = handled
             click.echo(f"{handled} of {total} members")
     for outcome in RenewalOutcome:
         click.echo(f"{translate(outcome.label)}: {tallies.get(outcome.value, 0)}")
+    if state is RenewalState.STOPPED:
+        raise click.ClickException(f"The run was stopped. Go on at /admin/renewals/{run_id}")

@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.core import clock
-from portal.models import Affiliation, OutgoingMail, Person, PersonState
+from portal.models import Affiliation, AuditEvent, OutgoingMail, Person, PersonState
 from portal.platform import jobs, mail, passwords
 
 THEIRS = "tall spruce over slow water"
@@ -54,6 +54,7 @@ def test_a_stranger_who_presses_the_button_does_not_prove_the_account_of_another
     page = press(another_browser, address, {"password": THEIRS}, expect=422)
     assert "not your password" in page.select_one("#password-error").text
     assert not is_proven(session)
+    assert "person.sign_in_refused" in session.scalars(select(AuditEvent.action)).all()
 
 
 def test_signing_up_as_well_does_not_help_the_stranger_to_prove_it_by_mistake(

@@ -1,10 +1,11 @@
 """The first visit to an empty portal, and the cluster's details later."""
 
-from flask import flash, redirect, render_template, request, url_for
+from flask import flash, make_response, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.core.errors import Refused
+from portal.members.accounts.forms.throttling import remember_browser
 from portal.models import Cluster
 from portal.platform import audit, cluster
 from portal.platform.auth.sessions import open_session, store_in_browser
@@ -31,7 +32,9 @@ def setup(form: SetUpForm) -> ResponseReturnValue:
     token = open_session(person, browser=browser, address="", now=now)
     store_in_browser(token)
     flash(_("The portal is open. This is your desk."), "good")
-    return redirect(url_for("site.desk"))
+    response = make_response(redirect(url_for("site.desk")))
+    remember_browser(response, person.id)
+    return response
 
 
 def show_empty(_error: NotSetUp) -> ResponseReturnValue:

@@ -187,3 +187,22 @@ def test_nobody_is_asked_before_staff_switch_it_on(browser, session, work, monke
     assert not session.scalar(select(Cluster)).asks_registers
     row = checked(browser, session, work, csv(HEADINGS, ["Lyd", LYD, "", ""]))
     assert row.tallies == {"new": 1}
+
+
+@pytest.mark.parametrize("options", [["--dry-run"], []])
+def test_the_command_tells_of_a_silent_register_and_of_its_marks(
+    app, session, answers, tmp_path, options
+):
+    file = tmp_path / "members.csv"
+    file.write_bytes(csv(HEADINGS, ["Lyd", LYD, "", ""]))
+    session.commit()
+    line = ["members", "import", str(file), *options]
+    answers.status = 503
+    assert "register of companies did not answer" in app.test_cli_runner().invoke(args=line).output
+    client.resting.clear()  # a minute later
+    answers.status = 200
+    answer(answers, register_entry(LYS, "LYS AS", konkurs=True))
+    file.write_bytes(csv(HEADINGS, ["Lys", LYS, "", ""]))
+    told = app.test_cli_runner().invoke(args=line).output
+    assert "Row 2: Bankrupt, says the register of companies" in told
+    assert "did not answer" not in told

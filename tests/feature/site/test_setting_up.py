@@ -16,6 +16,7 @@ from portal.models import (
     AuditEvent,
     Cluster,
     OneTimeToken,
+    OutgoingMail,
     Page,
     PageRevision,
     Person,
@@ -315,3 +316,10 @@ def test_a_link_of_another_purpose_is_no_code_and_outlives_a_new_one(empty, visi
     page = visitor.fill("site.setup", ANSWERS | {"code": code}, expect=422)
     assert error_at(page, "code")
     assert read_values(empty, select(func.count(OneTimeToken.id))) == [2]
+
+
+def test_the_browser_that_opened_the_portal_is_known_afterwards(visitor, code, empty):
+    visitor.fill("site.setup", ANSWERS | {"code": code, "language": "en"})
+    visitor.send("members.sign_out")
+    visitor.fill("members.sign_in", {"email": ANSWERS["email"], "password": PASSWORD})
+    assert read_values(empty, select(OutgoingMail.subject)) == [None]

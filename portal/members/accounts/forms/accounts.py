@@ -18,11 +18,11 @@ from portal.members.accounts.forms.fields import (
 )
 from portal.members.accounts.forms.sign_up_browser import signed_up_in_this_browser
 from portal.members.accounts.forms.texts import TextsField, texts_unchanged
-from portal.members.accounts.service import accounts
+from portal.members.accounts.service import accounts, sessions
 from portal.members.accounts.service.accounts import WRONG_PASSWORD
 from portal.models import Person
 from portal.platform import language, passwords
-from portal.platform.auth.who import current_actor
+from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import NAMES, translate_sentence
 from portal.web.forms.fields import FormKey, MaxLength
 from portal.web.forms.form import BlankForm, Form, VersionedForm
@@ -100,6 +100,7 @@ class VerifyForm(Form):
         one = self.person
         throttling.count_sign_in(one.id, one.email, browsers_from=one.browsers_from)
         if not passwords.verify_password(self.person.password_hash, field.data):
+            sessions.record_failed_sign_in(one.id, now=request_time())
             raise StopValidation(translate_sentence(WRONG_PASSWORD))
         throttling.forget_sign_in(one.id, one.email, browsers_from=one.browsers_from)
 
@@ -252,6 +253,7 @@ class PasswordForm(BlankForm):
         person = db.session.get_one(Person, actor.id)
         self.old_hash = person.password_hash
         if not passwords.verify_password(person.password_hash, field.data):
+            sessions.record_failed_sign_in(actor.id, now=request_time())
             raise StopValidation(translate_sentence(WRONG_PASSWORD))
         throttling.forget_sign_in(actor.id, actor.email)
 

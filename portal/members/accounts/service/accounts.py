@@ -14,7 +14,8 @@ from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.mails import accounts
-from portal.members.accounts.queries import email_owners
+from portal.members.accounts.mails.factors import to_every_address
+from portal.members.accounts.queries import email_owners, factors
 from portal.members.accounts.queries.current_texts import current_texts
 from portal.members.audit_actions import MemberAction
 from portal.models import (
@@ -85,6 +86,11 @@ class Account:
 def owner_as_actor(person: Person) -> Actor:
     """Return a person as the actor on their own account, before they are signed in."""
     return Actor(id=person.id, name=person.name, email=person.email, language=person.language)
+
+
+def tell_at_every_address(person: Person, letter: mail.Letter) -> None:
+    """Tell of a change in how somebody signs in at all their addresses: the first may be gone."""
+    mail.queue(*to_every_address(letter, factors.addresses(person.id)))
 
 
 def sign_up(account: Account, *, key: UUID | None = None, now: datetime) -> Person | None:
@@ -349,7 +355,8 @@ def reset_password(
     signals.send(signals.ADDRESS_PROVEN, person, now=now)
     end_sessions(person.id, now=now, reason="password")
     person.browsers_from = now
-    mail.queue(accounts.first_password(person) if is_new else accounts.password_changed(person))
+    letter = accounts.first_password(person) if is_new else accounts.password_changed(person)
+    tell_at_every_address(person, letter)
     audit.record(MemberAction.RESET_DONE, person, actor=owner_as_actor(person), now=now)
 
 
@@ -365,7 +372,7 @@ def change_password(old_hash: str | None, new_hash: str, *, actor: Actor, now: d
     revoke_mailed_links(person.id, now=now)
     end_sessions(person.id, now=now, reason="password", but=actor.session_id)
     person.browsers_from = now
-    mail.queue(accounts.password_changed(person))
+    tell_at_every_address(person, accounts.password_changed(person))
     audit.record(MemberAction.PASSWORD_CHANGED, person, actor=actor, now=now)
 
 

@@ -19,7 +19,7 @@ from portal.members.accounts.mails import sign_in_links as sign_in_links_mails
 from portal.members.accounts.queries import sign_in_links as sign_in_links_queries
 from portal.members.accounts.rules import sign_in_links as sign_in_links_rules
 from portal.members.accounts.service import sessions
-from portal.members.accounts.service.accounts import owner_as_actor
+from portal.members.accounts.service.accounts import owner_as_actor, tell_at_every_address
 from portal.models import Actor, IssuerIdentity, Person, SignInLink, SignInWay, UsedAnswer
 from portal.platform import audit, jobs, mail, tokens
 from portal.platform.audit import AuditContext
@@ -139,7 +139,7 @@ def link_identity(vouched: IssuerClaims, issuer: Issuer, *, actor: Actor, now: d
         created_at=now,
     )
     db.session.add(row)
-    mail.queue(sign_in_links_mails.identity_linked(person, issuer.name))
+    tell_at_every_address(person, sign_in_links_mails.identity_linked(person, issuer.name))
     about = AuditContext(details={"part": issuer.name})
     audit.record(SignInAction.LINKED, person, actor=actor, now=now, about=about)
 
@@ -150,7 +150,7 @@ def unlink_identity(identity: IssuerIdentity, name: str, *, actor: Actor, now: d
     if reason := sign_in_links_rules.cannot_unlink(**sign_in_links_queries.sign_in_methods(person)):  # type: ignore[arg-type]  # by name
         raise Refused(reason)
     db.session.delete(identity)
-    mail.queue(sign_in_links_mails.identity_unlinked(person, name))
+    tell_at_every_address(person, sign_in_links_mails.identity_unlinked(person, name))
     about = AuditContext(details={"part": name})
     audit.record(SignInAction.UNLINKED, person, actor=actor, now=now, about=about)
 

@@ -57,6 +57,13 @@ def give_grant(person: Person, role: StaffRole, *, actor: Actor, now: datetime) 
     return row
 
 
+def give_role(person: Person, role: StaffRole, *, actor: Actor, now: datetime) -> None:
+    """Give somebody a role; who has no password yet is written to how to begin."""
+    give_grant(person, role, actor=actor, now=now)
+    if person.is_unclaimed:
+        mail.queue(mails.role_given(person, role, lead_to(person, "/desk", OPEN_DESK, now=now)))
+
+
 def has_role(person: Person, role: StaffRole) -> bool:
     """Tell whether somebody has a role in the staff."""
     grants = select(StaffGrant.id).where(

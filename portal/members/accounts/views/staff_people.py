@@ -109,7 +109,7 @@ def end_sessions(person: Person, form: Form) -> ResponseReturnValue:
 def give_grant(person: Person, form: GrantForm) -> ResponseReturnValue:
     """Give somebody a role in the staff."""
     if form.accepted:
-        staff_roles.give_grant(person, form.role.data, actor=current_actor(), now=request_time())
+        staff_roles.give_role(person, form.role.data, actor=current_actor(), now=request_time())
         if person.verified_at:
             flash(_("The role is given, from this moment on."))
         else:

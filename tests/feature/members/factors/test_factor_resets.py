@@ -219,3 +219,12 @@ def test_the_request_of_another_is_not_shown_and_not_in_the_way(browser, request
     assert WHY["reason"] not in browser.get("members.lost_factors").text
     browser.fill("members.lost_factors", {"reason": "Stolen."})
     assert row.closed_at is None
+
+
+def test_the_command_does_not_say_that_a_blocked_account_signs_in(app, session, request_reset):
+    person, _row = request_reset()
+    person.state = "blocked"
+    session.commit()
+    said = app.test_cli_runner().invoke(args=["members", "take-factors", person.email])
+    assert "is blocked" in said.output
+    assert "signs in with the password alone now" not in said.output
