@@ -60,6 +60,7 @@ def init_app() -> None:
         articles.note_merge,
         cohorts.end_waits_of_survivor,
         initiatives.continue_contracts_of_survivor,
+        departures.ask_survivor_for_successors,
     )
     hook_into(
         signals.ORGANISATION_RENAMED, company_records.follow_rename, place_owners.follow_rename

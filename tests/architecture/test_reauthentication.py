@@ -25,7 +25,7 @@ members.export_organisations members.export_members members.export_joining
 events.export_delegates programmes.export_applications programmes.export_scores
 programmes.export_companies
 governance.cast_vote governance.certify_ballot governance.schedule_ballot governance.cancel_ballot
-governance.appoint governance.hand_on_seat governance.answer_in_writing
+governance.appoint governance.hand_on_seat governance.accept_request governance.answer_in_writing
 """
 
 #: Their own account, the addresses that we reach them at, what sets a factor up, the way out.

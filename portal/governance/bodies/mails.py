@@ -145,6 +145,15 @@ def successor_wanted(seat: BodySeat, reader: Person) -> Letter:
     )
 
 
+def successor_after_merge(seat: BodySeat, reader: Person, *, former: str) -> Letter:
+    """Do the same for a seat that was held for an organisation which is now a part of theirs."""
+    text = N_("%(name)s sat in “%(body)s” for %(former)s, which is now a part of %(organisation)s."
+              " The seat ended with that.")  # fmt: skip
+    letter = successor_wanted(seat, reader)
+    cause = Sentence(text, values(seat) | {"former": former})
+    return replace(letter, paragraphs=(cause, *letter.paragraphs[1:]))
+
+
 def seat_request_letter(request: SeatRequest, reader: Person) -> Letter:
     """Tell who leads a body that somebody would like a seat."""
     about = values(request) | {"message": request.message}

@@ -45,7 +45,7 @@ class Resolution(Row):
     """What a body resolved. Written, never changed: a later one may supersede it.
 
     `number` counts within the year of the whole cluster: 2026-12. A body writes `title` and `text`
-    once for all readers; a vote of the members leaves them in each language as well.
+    once for all readers; a vote of the members or a first strategy leaves them in each language.
     """
 
     __tablename__ = "resolution"

@@ -16,7 +16,7 @@ from portal.governance.bodies.rules import SeatPeriod
 from portal.governance.bodies.service import seats
 from portal.governance.bodies.service.bodies import require_present
 from portal.governance.bodies.service.competition import accepted_rules
-from portal.governance.bodies.service.deputies import return_deputies
+from portal.governance.bodies.service.deputies import return_deputies, take_over_later
 from portal.governance.bodies.service.requests import close_request, open_request
 from portal.governance.bodies.service.seats import SeatTerms
 from portal.models import (
@@ -70,6 +70,8 @@ def join_body(
             raise Refused(NO_ROOM) from mistake
         raise
     return_deputies(seat, now=now)
+    take_over_later(seat, now=now)
+    seats.answer_request(seat, actor=actor, now=now)  # made before the body was opened
     seats.audit_seat(BodyAction.JOINED, seat, actor=actor, now=now)
     signals.send(signals.SEAT_GIVEN, seat, now=now)
     return seat
@@ -150,6 +152,7 @@ def accept_request(request: SeatRequest, *, actor: Actor, now: datetime) -> Body
         request.body, request.person, terms, accepted=accepted, actor=actor, now=now
     )
     return_deputies(seat, now=now)
+    take_over_later(seat, now=now)
     seats.announce_seat(seat, now=now)
     audit_request(BodyAction.ACCEPTED, request, actor=actor, now=now)
     return seat

@@ -278,14 +278,15 @@ def dissolve_body(body: Body, *, actor: Actor, now: datetime) -> None:
         raise Refused(Sentence(CANCEL_FIRST, {"title": title}))
     body.dissolved_on = cluster.today(now=now)
     lasting = or_(queries.not_over(now=now), BodySeat.awaits_successor)
-    letters = {}  # by person: whoever has a next term has two seats
-    for seat in db.session.scalars(select(BodySeat).where(BodySeat.body_id == body.id, lasting)):
-        if not seat.awaits_successor:
-            seat.ends_at, seat.ended_by_id = max(now, seat.starts_at), actor.id
-            seat.reason = DISSOLVED
-            letters[seat.person_id] = mails.seat_ended_letter(seat)
+    seats = db.session.scalars(select(BodySeat).where(BodySeat.body_id == body.id, lasting)).all()
+    ending = [seat for seat in seats if not seat.awaits_successor]
+    for seat in seats:
         seat.awaits_successor = False
-    mail.queue_to_notified(*letters.values())
+    for seat in ending:
+        seat.ends_at, seat.ended_by_id, seat.reason = max(now, seat.starts_at), actor.id, DISSOLVED
+    for seat in first_terms(ending):  # whoever has a next term has two seats
+        write = mails.seat_withdrawn_letter if seat.starts_at > now else mails.seat_ended_letter
+        mail.queue_to_notified(write(seat))
     closed_requests = close_requests(SeatRequest.body_id == body.id, now=now)
     mail.queue_to_notified(*(mails.request_declined_letter(each, "") for each in closed_requests))
     audit.record(BodyAction.DISSOLVED, body, actor=actor, now=now)

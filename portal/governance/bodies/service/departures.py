@@ -7,6 +7,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import joinedload
 
+from portal.core.errors import require_found
 from portal.extensions import db
 from portal.governance.bodies import mails
 from portal.governance.bodies.queries import seats as queries
@@ -23,6 +24,9 @@ from portal.models import (
     Affiliation,
     AffiliationRole,
     BodySeat,
+    MergeRecord,
+    MergeState,
+    Organisation,
     Person,
     RequestState,
     SeatRequest,
@@ -42,13 +46,36 @@ def end_with_affiliation(person_id: UUID, organisation_id: UUID, *, now: datetim
     closed = close_requests(*own_requests, now=now)
     mail.queue_to_notified(*map(mails.request_lapsed_letter, closed))
     waiting = [seat for seat in ended if seat.awaits_successor]
-    if waiting and not is_former_member(organisation_id, now=now):
+    if waiting and not (is_former_member(organisation_id, now=now) or is_merged(organisation_id)):
         people = representatives(organisation_id, but=person_id)
         mail.queue(*(mails.successor_wanted(seat, each) for seat in waiting for each in people))
     held = [seat for seat in ended if seat.starts_at <= now and seat.body.dissolved_on is None]
     mail.queue_to_notified(*map(mails.seat_ended_letter, held))
     promised = [seat for seat in ended if seat.starts_at > now]
     mail.queue_to_notified(*map(mails.seat_withdrawn_letter, promised))
+
+
+def is_merged(organisation_id: UUID) -> bool:
+    """Tell whether an organisation becomes a part of another; its own row says so only later."""
+    done = select(MergeRecord.id).filter_by(
+        lost_organisation_id=organisation_id, state=MergeState.DONE
+    )
+    return db.session.scalar(done.limit(1)) is not None
+
+
+def ask_survivor_for_successors(organisation_id: UUID, *, now: datetime) -> None:
+    """Tell the organisation that is kept in a merge of the seats that have ended with it."""
+    duplicate = db.session.get_one(Organisation, organisation_id)
+    survivor_id = require_found(duplicate.merged_into_id)
+    left = select(BodySeat).filter_by(
+        organisation_id=survivor_id, awaits_successor=True, ends_at=now
+    )
+    afresh = left.order_by(BodySeat.id).execution_options(populate_existing=True)
+    waiting = db.session.scalars(afresh).all()  # a statement has moved them
+    if waiting and not is_former_member(survivor_id, now=now):
+        people, name = representatives(survivor_id), duplicate.display_name
+        for seat in waiting:
+            mail.queue(*(mails.successor_after_merge(seat, each, former=name) for each in people))
 
 
 def end_with_account(person: Person, *, now: datetime) -> None:
@@ -96,7 +123,7 @@ def close_requests(*which: ColumnElement[bool], now: datetime) -> Sequence[SeatR
     return open_requests
 
 
-def representatives(organisation_id: UUID, *, but: UUID) -> Sequence[Person]:
+def representatives(organisation_id: UUID, *, but: UUID | None = None) -> Sequence[Person]:
     """Return who may bind an organisation and can be written to, without the one who left."""
     query = (
         select(Person)

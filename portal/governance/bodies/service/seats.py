@@ -164,7 +164,7 @@ def answer_request(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
         return
     if policy.answers_request(actor, request):
         requests.close_request(request, "accept", actor=actor, now=now)
-    else:  # an organisation named them, or the members elected them
+    else:  # they joined, an organisation named them, or the members elected them
         requests.close_request(request, "lapse", actor=PORTAL, now=now)
     if request.rules_id and not seat.rules_id:
         seat.rules_id, seat.rules_accepted_at = request.rules_id, request.created_at

@@ -32,7 +32,7 @@ def join_body(body: Body, form: JoinForm) -> ResponseReturnValue:
 
 
 @bp.post("/boards/requests/<uuid:id>/accept")
-@allows(policy.answers_request, on=seats.request)
+@allows(policy.answers_request, on=seats.request, fresh=True)
 def accept_request(request: SeatRequest) -> ResponseReturnValue:
     """Give somebody the seat that they asked for."""
     seat = service.accept_request(request, actor=current_actor(), now=request_time())

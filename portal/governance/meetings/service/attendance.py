@@ -31,6 +31,7 @@ from portal.models import (
     AgendaItem,
     BodyMeeting,
     BodyMeetingState,
+    EmailAddress,
     MeetingAttendance,
     MemberAttendance,
     Person,
@@ -204,7 +205,8 @@ def takes_part(person_id: UUID, meeting: BodyMeeting, *, now: datetime) -> bool:
 
 def find_representative(meeting: BodyMeeting, address: str, *, now: datetime) -> UUID:
     """Return who has an address among the people of the assembly. Refuses any other."""
-    person = db.session.scalar(select_people(meeting.body, now=now).where(Person.email == address))
+    owner = select(EmailAddress.person_id).where(EmailAddress.address == address)
+    person = db.session.scalar(select_people(meeting.body, now=now).where(Person.id.in_(owner)))
     if person is None:
         raise Mistake("address", NOBODY)
     return person.id

@@ -384,6 +384,8 @@ def adopt_first(
         text=plain_text(text) or title, outcome=ResolutionOutcome.ADOPTED, decided_on=decided_on,
         audience=GovernanceAudience.MEMBERS, created_at=now,
         supersedes_id=mistaken.id if mistaken else None,
+        title_en=strategy.title_en, title_nb=strategy.title_nb,
+        text_en=plain_text(strategy.text_en), text_nb=plain_text(strategy.text_nb),
     )  # fmt: skip
     put_in_force(strategy, resolution, actor=actor, now=now)
 

@@ -343,10 +343,10 @@ def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datet
     since = min(ballot.opens_at, first_moment(ballot.record_on, zone=language.zone()))
     run_out = queries.seats_run_out(body.id, person.id, since=since, now=now)
     role, organisation_id = role_and_organisation(option, current_seats or run_out, now=now)
+    for earlier in filter(takes_room, current_seats):
+        follows_at = earlier.ends_at or max(earlier.starts_at, now)
+        first = language.day_of(follows_at, language.zone())
     for earlier in current_seats:
-        if takes_room(earlier):
-            follows_at = earlier.ends_at or max(earlier.starts_at, now)
-            first = language.day_of(follows_at, language.zone())
         seats.vacate_seat(earlier, SeatPeriod(first=first), actor=actor, now=now)
     days = SeatPeriod(first=first, last=last_day_of_term(body, first))
     if is_taken(body, role, days, now=now):

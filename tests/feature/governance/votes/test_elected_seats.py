@@ -251,3 +251,15 @@ def test_a_winner_keeps_their_seat_in_another_body(session, make, board, elect):
     elect(board, chair.person)
     assert chair.ends_at is None
     assert [seat.role for seat in seats(session, body_id=board.id)] == [SeatRole.MEMBER]
+
+
+def test_a_deputy_who_is_to_follow_a_member_stands_in_until_then(
+    browser, session, board, appoint, elect
+):
+    appoint("Ada", ends_on=str(days(30).date()))
+    [ada] = seats(session)
+    bo = appoint("Bo", deputy_of_id=str(ada.id))
+    browser.fill("governance.hand_on_seat", {"email": bo.email}, id=ada.id)
+    elect(board, bo)
+    session.expire_all()
+    assert seats(session, person_id=bo.id)[0].ends_at == ada.ends_at
