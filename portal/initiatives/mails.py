@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.models import HelpRequest, HelpUnit, InitiativeContract, InitiativePerson, Person
 from portal.platform import mail
+from portal.platform.invitees import lead_to
 from portal.platform.mail import Letter
 
 
@@ -179,7 +180,8 @@ def contract_ends(contract: InitiativeContract, person: Person, *, ended: bool =
 
 
 def welcome_letter(row: InitiativePerson) -> Letter:
-    """Tell somebody that they work in an initiative from now on."""
+    """Tell somebody that they work in an initiative; who was never here gets a way in."""
+    page = f"/initiatives/{row.initiative.slug}"
     values = {"initiative": Bilingual.of(row.initiative, "name")}
     return Letter(
         **mail.to(row.person),
@@ -187,7 +189,7 @@ def welcome_letter(row: InitiativePerson) -> Letter:
         paragraphs=(
             Sentence(N_("Companies’ requests to this initiative appear on your desk."), values),
         ),
-        button=(Sentence(N_("See it")), mail.link(f"/initiatives/{row.initiative.slug}")),
+        **lead_to(row.person, page, Sentence(N_("See it")), now=row.created_at),
         why=Sentence(N_("You get this because somebody added you to it."), values),
     )
 

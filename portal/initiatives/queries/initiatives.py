@@ -14,6 +14,7 @@ from portal.models import (
     AnySelect,
     Article,
     ArticleRevision,
+    EmailAddress,
     Event,
     EventState,
     Initiative,
@@ -213,7 +214,8 @@ def nearest_events(
 
 def account(email: str) -> Person | None:
     """Return whose account has this address, if it is in use; an erasure is waited for."""
-    query = select(Person).where(Person.email == email, Person.state == PersonState.ACTIVE)
+    owner = select(EmailAddress.person_id).where(EmailAddress.address == email)
+    query = select(Person).where(Person.id.in_(owner), Person.state == PersonState.ACTIVE)
     return db.session.scalar(query.with_for_update(read=True, key_share=True))
 
 

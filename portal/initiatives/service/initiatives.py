@@ -19,6 +19,7 @@ from portal.initiatives.rules import RESERVED
 from portal.initiatives.workflow import INITIATIVE
 from portal.models import (
     OPEN_HELP,
+    PORTAL,
     Actor,
     Affiliation,
     CatalogueItem,
@@ -407,8 +408,8 @@ def end_people_of(person_id: UUID, organisation_id: UUID, *, now: datetime) -> N
         InitiativePerson.organisation_id == organisation_id,
         InitiativePerson.ended_at.is_(None),
     )
-    for row in db.session.scalars(query):
-        row.ended_at = now
+    for row in db.session.scalars(query).all():
+        end_person(row, actor=PORTAL, now=now)
 
 
 def choose_stories(

@@ -198,8 +198,9 @@ def add_person(initiative: Initiative, form: ColleagueForm) -> ResponseReturnVal
     """Let somebody work in an initiative."""
     if not form.accepted:
         return form.page("initiatives/add_person.html", initiative=initiative)
-    service.add_person(initiative, form.colleague(), actor=current_actor(), now=request_time())
-    flash_people_notified([form.colleague().email], _("Saved. We have written to them."))
+    actor, now = current_actor(), request_time()
+    added = service.add_person(initiative, form.colleague(), actor=actor, now=now)
+    flash_people_notified([added.person.email], _("Saved. We have written to them."))
     return back_to(initiative)
 
 

@@ -30,6 +30,8 @@ from portal.models import (
     Delegate,
     Event,
     FigureRequest,
+    HelpRequest,
+    HelpState,
     InitiativeContract,
     InitiativePartner,
     Invitation,
@@ -48,7 +50,7 @@ from portal.models.members.applications import OPEN_JOINING
 from portal.models.members.merges import have_own_numbers
 from portal.platform import mail, signals
 from portal.platform.cluster import today
-from portal.platform.organisations import people_to_notify
+from portal.platform.organisations import people_to_notify, people_who_bind
 
 APPLIES = Sentence(
     N_("The one that would become a part of the other is applying for membership. Decide that or"
@@ -154,6 +156,7 @@ def absorb_duplicate(
     roles.lapse_requests(survivor, duplicate, actor=actor, now=now)
     revoke_invitations(duplicate, actor=actor, now=now)
     revoke_figure_links(duplicate)
+    void_signatures(survivor, duplicate, now=now)
     unite_memberships(survivor, duplicate, actor=actor, now=now)
     identity_proposals.supersede_proposal(duplicate, actor=actor, now=now)
     successions.cancel_successions(Succession.organisation_id == duplicate.id, actor=actor, now=now)
@@ -193,6 +196,17 @@ def revoke_figure_links(duplicate: Organisation) -> None:
         FigureRequest.organisation_id == duplicate.id, FigureRequest.contact_email != ""
     )
     db.session.execute(passed_on.values(contact_email=""))
+
+
+def void_signatures(survivor: Organisation, duplicate: Organisation, *, now: datetime) -> None:
+    """Let the survivor take and declare for help itself: who asked signed for the duplicate."""
+    signers = [person.id for person in people_who_bind(survivor.id, now=now)]
+    not_agreed = update(HelpRequest).where(
+        HelpRequest.organisation_id == duplicate.id,
+        HelpRequest.state.in_((HelpState.ASKED, HelpState.QUESTIONED, HelpState.OFFERED)),
+        HelpRequest.asked_by_id.not_in(signers),
+    )
+    db.session.execute(not_agreed.values(binding=False, declared=False))
 
 
 def unite_partners(survivor: Organisation, duplicate: Organisation) -> None:

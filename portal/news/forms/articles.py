@@ -175,3 +175,9 @@ class ProposalForm(NewArticleForm):
         super().read()
         if self.accepted:
             throttle.hit(PROPOSALS, "propose", str(current_actor().id))
+
+
+class EditProposalForm(TextForm):
+    """Another version of a proposal, which needs its story as the first did."""
+
+    body = ProposalForm.body

@@ -8,7 +8,7 @@ from flask_babel import gettext as _
 
 from portal.models import Article
 from portal.news import policy, rules
-from portal.news.forms.articles import ProposalForm, TextForm
+from portal.news.forms.articles import EditProposalForm, ProposalForm
 from portal.news.queries import articles as queries
 from portal.news.service import proposals as service
 from portal.news.views.blueprint import bp
@@ -67,8 +67,8 @@ def proposal(article: Article) -> ResponseReturnValue:
 
 
 @bp.route("/proposals/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.speaks_for_proposal, on=queries.proposal, form=TextForm)
-def edit_proposal(article: Article, form: TextForm) -> ResponseReturnValue:
+@allows(policy.speaks_for_proposal, on=queries.proposal, form=EditProposalForm)
+def edit_proposal(article: Article, form: EditProposalForm) -> ResponseReturnValue:
     """Change a proposal that nobody has answered yet."""
     service.require_unanswered(article)
     if not form.accepted:

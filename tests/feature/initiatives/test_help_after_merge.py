@@ -5,9 +5,9 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import select
 
-from portal.models import BenefitUse, OutgoingMail
+from portal.models import AidEntry, BenefitUse, OutgoingMail
 from tests.feature.governance.merges import merge_organisations, merge_people
-from tests.feature.initiatives.request_steps import NOW, answer
+from tests.feature.initiatives.request_steps import NOW, answer, ask, only
 
 pytestmark = pytest.mark.usefixtures("that_day")
 
@@ -49,3 +49,37 @@ def test_what_was_delivered_before_a_merge_is_a_benefit_once(
         at(NOW + timedelta(days=1, minutes=minutes))
         browser.fill("initiatives.correct", {"quantity": "2", "was_all": "y"}, id=request.id)
         assert sum(session.scalars(used)) == in_all
+
+
+@pytest.mark.both_databases
+@pytest.mark.usefixtures("aid")
+def test_who_signed_for_the_company_that_goes_does_not_bind_the_other(
+    app, browser, make, session, member, item, expert
+):
+    item.audience, item.price_ore, item.vat_code = "everybody", 150_00, "standard"
+    kept, lost = member[0], make.Organisation()
+    signer = make.colleague(kept, "administrator")
+    ask(browser, make, (lost,), item)
+    merge_organisations(app, session, make, kept, lost)
+    asked = only(session)
+    answer(browser, asked, expert.person)
+    session.refresh(asked)
+    assert (asked.state, session.scalars(select(AidEntry)).all()) == ("offered", [])
+    browser.sign_in(signer, now=NOW)
+    assert browser.get("initiatives.help_request", id=asked.id).select_one("#declares")
+
+
+def test_who_signs_for_both_companies_and_the_own_requests_of_the_other_still_bind(
+    app, make, session, member, item
+):
+    kept, lost = member[0], make.Organisation()
+    of_both = make.colleague(kept, "administrator")
+    make.Affiliation(person=of_both, organisation=lost, role="administrator")
+    requests = [
+        make.HelpRequest(item=item, organisation=lost, asked_by=of_both),
+        make.HelpRequest(item=item, organisation=lost, state="agreed"),
+        make.HelpRequest(item=item, organisation=kept),
+    ]
+    merge_organisations(app, session, make, kept, lost)
+    session.expire_all()
+    assert [each.binding for each in requests] == [True, True, True]

@@ -1,12 +1,27 @@
 """Who works in an initiative, and for which organisation."""
 
+import re
+from urllib.parse import parse_qs, urlsplit
+
 import pytest
 from sqlalchemy import select
 
-from portal.models import InitiativePerson, InitiativeRole, PersonState
+from portal.extensions import db
+from portal.members.privacy.erasure import wipe_identity
+from portal.models import (
+    AuditEvent,
+    EmailAddress,
+    InitiativePerson,
+    InitiativeRole,
+    OutgoingMail,
+    Person,
+    PersonState,
+)
 from portal.platform import signals
+from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 from tests.factories.base import days
+from tests.feature.governance.merges import merge_organisations
 
 
 @pytest.fixture
@@ -72,3 +87,51 @@ def test_nobody_with_a_blocked_account_is_added(browser, make, lead):
     browser.sign_in(lead.person)
     page = browser.fill("initiatives.add_person", words, slug=lead.initiative.slug, expect=422)
     assert page.select_one("#email-error")
+
+
+def subjects_to(session, address):
+    return session.scalars(select(OutgoingMail.subject).filter_by(recipient=address)).all()
+
+
+def test_who_was_imported_gets_a_way_in_with_their_role(
+    browser, another_browser, make, session, lead
+):
+    imported = make.Person(verified_at=None)
+    browser.sign_in(lead.person)
+    browser.fill("initiatives.add_person", {"email": imported.email}, slug=lead.initiative.slug)
+    letter = session.scalars(select(OutgoingMail).filter_by(recipient=imported.email)).one()
+    link = urlsplit(re.search(r"^https?://\S+$", letter.text, re.MULTILINE)[0])
+    assert link.path.startswith("/reset/")
+    assert parse_qs(link.query) == {"next": [f"/initiatives/{lead.initiative.slug}"]}
+    assert another_browser.open("GET", link.path).select_one("input[type=password]")
+
+
+def test_somebody_is_added_by_any_address_that_they_sign_in_with(browser, make, session, lead):
+    colleague = make.Person()
+    second = {"address": "yuki@uni.example", "domain": "uni.example", "verified_at": days(-1)}
+    session.add(EmailAddress(person_id=colleague.id, **second))
+    browser.sign_in(lead.person)
+    browser.fill("initiatives.add_person", {"email": "yuki@uni.example"}, slug=lead.initiative.slug)
+    assert subjects_to(session, colleague.email) == ["You are in “The AI centre”"]
+
+
+def test_whose_role_ends_with_their_company_is_told_and_it_is_audited(app, make, session):
+    company = make.Organisation()
+    colleague = make.colleague(company, "member")
+    row = make.InitiativePerson(person=colleague, organisation=company)
+    merge_organisations(app, session, make, make.Organisation(), company)
+    assert "You are not in “The AI centre” any more" in subjects_to(session, colleague.email)
+    actions = session.scalars(select(AuditEvent.action).filter_by(subject_id=row.id))
+    assert actions.all() == ["initiative.person_left"]
+
+
+def test_who_is_erased_gets_no_letter_about_their_role(app, make, session):
+    company = make.Organisation()
+    colleague, office = make.colleague(company, "member"), make.staff("membership")
+    make.InitiativePerson(person=colleague, organisation=company)
+    address, ids, now = colleague.email, (colleague.id, office.id), days(0)
+    session.commit()
+    with app.app_context(), transaction():
+        person, staff = (db.session.get_one(Person, id) for id in ids)
+        wipe_identity(person, actor=actor_of(staff, now=now), now=now)
+    assert not [each for each in subjects_to(session, address) if "The AI centre" in each]

@@ -92,6 +92,11 @@ def test_a_title_alone_is_nothing_to_take_up(ours, session):
     assert session.scalars(select(Article)).all() == []
 
 
+def test_a_proposal_is_not_changed_into_a_title_alone(ours, proposal):
+    page = ours.fill("news.edit_proposal", {"body": ""}, id=proposal.id, expect=422)
+    assert "Write the story itself." in page.select_one("#body-error").text
+
+
 def test_a_proposal_is_no_news_yet(ours, proposal):
     ours.get("news.story", slug=proposal.slug, expect=404)
     assert "We won a prize" not in ours.get("news.index").text

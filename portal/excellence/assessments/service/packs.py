@@ -22,7 +22,7 @@ from portal.excellence.indicators.presentation import write_formula
 from portal.excellence.indicators.service import readings
 from portal.excellence.indicators.service.readings import ValuesOfDay
 from portal.extensions import db
-from portal.models import Actor, Assessment, AssessmentPack, AssessmentScore
+from portal.models import Actor, Assessment, AssessmentExpert, AssessmentPack, AssessmentScore
 from portal.platform import audit, files, jobs, language, mail
 from portal.platform.audit import AuditContext
 from portal.platform.database import transaction
@@ -82,16 +82,20 @@ def reopen_pack(assessment: Assessment, *, actor: Actor, now: datetime) -> None:
     audit.record(
         AssessmentAction.REOPENED, assessment, actor=actor, now=now, about=AuditContext(step=step)
     )
-    readers = filter(rules.gets_letters, queries.experts(assessment))
-    mail.queue(*(mails.evidence_reopened(expert) for expert in readers))
+    mail.queue(*map(mails.evidence_reopened, readers_of(assessment, now=now)))
+
+
+def readers_of(assessment: Assessment, *, now: datetime) -> Sequence[AssessmentExpert]:
+    """Return the experts who hear of the evidence: it opens for nobody with a role here."""
+    experts = queries.experts_with_roles(assessment, now=now)
+    return [each for each, has_role in experts.items() if rules.gets_letters(each) and not has_role]
 
 
 def notify_experts(assessment: Assessment, *, now: datetime) -> None:
     """Write to the experts that they can read; who was never here chooses a password first."""
-    for expert in queries.experts(assessment):
-        if rules.gets_letters(expert) and not queries.has_role(expert.person, now=now):
-            link = link_for(expert.person, mails.EVIDENCE, now=now)
-            mail.queue(mails.evidence_ready(expert, link))
+    for expert in readers_of(assessment, now=now):
+        link = link_for(expert.person, mails.EVIDENCE, now=now)
+        mail.queue(mails.evidence_ready(expert, link))
 
 
 def content_of(assessment: Assessment, *, now: datetime) -> dict[str, object]:

@@ -298,6 +298,14 @@ def test_an_expert_who_got_a_role_is_not_promised_the_evidence(app, browser, ses
     assert [len(letters_to(session, each.email)) for each in (ana, ben)] == [0, 1]
 
 
+def test_an_expert_who_got_a_role_is_not_promised_reopened_evidence(browser, session, make, ready):
+    ana, ben = (make.AssessmentExpert(assessment=ready).person for _each in range(2))
+    make.InitiativePerson(person=ana)
+    browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
+    browser.press("assessments.assessment", "Open the evidence again", id=ready.id)
+    assert [len(letters_to(session, each.email)) for each in (ana, ben)] == [0, 2]
+
+
 def test_who_was_an_expert_can_accept_the_invitation_of_a_member(browser, session, make, expert):
     expert.assessment.visit_starts_at, expert.assessment.visit_ends_at = days(-702), days(-700)
     company = make.Organisation()
