@@ -114,6 +114,11 @@ WITHDRAWN = LetterWords(
 )
 
 
+def words_of_yes(request: HelpRequest) -> LetterWords:
+    """Return the words for a request that is agreed, whole or in part."""
+    return AGREED if (request.agreed or 0) >= request.quantity else AGREED_IN_PART
+
+
 def request_letters(request: HelpRequest, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell those who answer what a company asks for."""
     return to_team(request, ASKED, people, text=request.wish)

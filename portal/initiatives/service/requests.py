@@ -138,8 +138,7 @@ def agree_to_request(
     add_message(request, text, actor=actor, now=now)
     action = HelpAction.OFFERED if offers else HelpAction.AGREED
     audit_request(action, request, step, actor=actor, now=now)
-    granted = letters.AGREED if quantity >= request.quantity else letters.AGREED_IN_PART
-    words = letters.OFFERED if offers else granted
+    words = letters.OFFERED if offers else letters.words_of_yes(request)
     notify_company(request, words, text=text, binding=offers, now=now)
 
 
@@ -187,6 +186,7 @@ def accept_offer(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
     audit_request(HelpAction.TAKEN, request, step, actor=actor, now=now)
     people = queries.people_who_work_on(request, now=now)
     mail.queue(*letters.to_team(request, letters.TAKEN, people))
+    notify_company(request, letters.words_of_yes(request), but=actor.id, now=now)
 
 
 def ask_company(

@@ -422,3 +422,20 @@ def test_who_narrows_an_offer_reads_that_it_stops_a_yes_that_was_not_taken(
     assert "must accept it" in browser.get("site.desk").text
     browser.send("initiatives.take", id=only(session).id, expect=409)
     assert "not agreed yet" in form.text
+
+
+@pytest.mark.usefixtures("aid")
+@pytest.mark.parametrize(("quantity", "subject"), [("4", "Yes to “"), ("2", "Yes to a part of “")])
+def test_who_asked_hears_that_a_colleague_took_the_offer(
+    browser, make, session, member, item, expert, quantity, subject
+):
+    signer = make.colleague(member[0], "administrator")
+    ask(browser, make, member, item, role="member", quantity="4")
+    request = only(session)
+    answer(browser, request, expert.person, quantity=quantity)
+    browser.sign_in(signer, now=NOW)
+    browser.send("initiatives.take", {"declares": "y"}, id=request.id)
+    offered, agreed = letters_to(session, request.asked_by)
+    assert offered.subject.endswith("if you take it")
+    assert agreed.subject.startswith(subject)
+    assert agreed.subject not in [letter.subject for letter in letters_to(session, signer)]
