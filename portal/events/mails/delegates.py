@@ -118,8 +118,8 @@ def offer_letters(delegate: Delegate) -> list[Letter]:
     return to_both(delegate, own, other)
 
 
-def offer_ends(delegate: Delegate) -> list[Letter]:
-    """Remind of an offer before it ends."""
+def offer_ends(delegate: Delegate, for_vacancy: Iterable[Person] = ()) -> list[Letter]:
+    """Remind of an offer before it ends; also those asked who comes instead."""
     own = LetterTemplate(
         N_("Answer by %(until)s: your place at “%(event)s”"),
         (UNANSWERED,),
@@ -129,7 +129,8 @@ def offer_ends(delegate: Delegate) -> list[Letter]:
         (N_("The place that is offered to %(name)s goes to the next after %(until)s. You can accept"
             " or decline it for them."),),
     )  # fmt: skip
-    return to_both(delegate, own, other)
+    asked = [ask_representative(delegate, each, other) for each in for_vacancy]
+    return [*to_both(delegate, own, other), *asked]
 
 
 def starts_soon(delegate: Delegate) -> list[Letter]:
@@ -169,8 +170,8 @@ def undecided(delegate: Delegate) -> list[Letter]:
     return to_both(delegate, own, other, contact=name_contact(delegate.event))
 
 
-def expiry_letters(delegate: Delegate) -> list[Letter]:
-    """Tell that an offer has ended without an answer."""
+def expiry_letters(delegate: Delegate, for_vacancy: Iterable[Person] = ()) -> list[Letter]:
+    """Tell that an offer has ended without an answer; also those asked who comes instead."""
     own = LetterTemplate(
         N_("The offer of a place at “%(event)s” has ended"),
         (N_("You did not answer in time, so we hold the place no longer. While registration is open"
@@ -180,7 +181,8 @@ def expiry_letters(delegate: Delegate) -> list[Letter]:
         N_("The offer of a place to %(name)s at “%(event)s” has ended"),
         (N_("Nobody answered in time, so we hold the place no longer."),),
     )
-    return to_both(delegate, own, other)
+    told = [to_representative(delegate, each, other) for each in for_vacancy]
+    return [*to_both(delegate, own, other), *told]
 
 
 def withdrawal_letters(delegate: Delegate) -> list[Letter]:
@@ -307,8 +309,8 @@ def vacant_place_cancelled(delegate: Delegate, person: Person) -> Letter:
     return to_representative(delegate, person, words)
 
 
-def ticket_changed(delegate: Delegate) -> list[Letter]:
-    """Tell that the ticket is another one now."""
+def ticket_changed(delegate: Delegate, for_vacancy: Iterable[Person] = ()) -> list[Letter]:
+    """Tell that the ticket is another one now; also those asked who comes instead."""
     price = describe_price(delegate)
     own = LetterTemplate(
         N_("Your ticket for “%(event)s” has changed"),
@@ -318,7 +320,8 @@ def ticket_changed(delegate: Delegate) -> list[Letter]:
         N_("The ticket of %(name)s for “%(event)s” has changed"),
         (N_("The ticket of %(name)s for “%(event)s” is now “%(ticket)s”."), *price),
     )
-    return to_both(delegate, own, other)
+    told = [to_representative(delegate, each, other) for each in for_vacancy]
+    return [*to_both(delegate, own, other), *told]
 
 
 def event_moved(delegate: Delegate) -> list[Letter]:

@@ -9,7 +9,7 @@ from portal.events.audit_actions import DelegateAction, EventAction
 from portal.events.mails import delegates, events
 from portal.events.queries import due
 from portal.events.service.capacity import lock_event
-from portal.events.service.notifications import owners_of_vacancy
+from portal.events.service.notifications import owners_of_vacancy, people_for_vacancy
 from portal.extensions import db
 from portal.models import (
     PORTAL,
@@ -44,7 +44,7 @@ def remind_of_offer(delegate: Delegate, *, now: datetime) -> bool:
         return False
     db.session.add(Reminder(subject_id=delegate.id, rule=due.OFFER_RULE, sent_at=now))
     audit.record(DelegateAction.OFFER_REMINDED, delegate, actor=PORTAL, now=now)
-    mail.queue(*delegates.offer_ends(delegate))
+    mail.queue(*delegates.offer_ends(delegate, people_for_vacancy(delegate, now=now)))
     return True
 
 

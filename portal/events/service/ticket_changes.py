@@ -14,6 +14,7 @@ from portal.events.queries.eligibility import active_by_ticket, withheld_tickets
 from portal.events.service import capacity, place_aid, registrations
 from portal.events.service.delegate_history import add_change, record_action
 from portal.events.service.delegates import lock_event_of, require_holder, require_right
+from portal.events.service.notifications import people_for_vacancy
 from portal.events.service.waiting_list import fill_places, is_free
 from portal.extensions import db
 from portal.models import (
@@ -60,7 +61,7 @@ def change_ticket(
     delegate.currency, delegate.vat_code = ticket.currency, ticket.vat_code
     add_change(delegate, "change_ticket", before=delegate.state.value, actor=actor, now=now)
     record_action(DelegateAction.TICKET_CHANGED, delegate, actor=actor, now=now)
-    mail.queue(*letters.ticket_changed(delegate))
+    mail.queue(*letters.ticket_changed(delegate, people_for_vacancy(delegate, now=now)))
     if confirmed:
         place_aid.grant_place_aid(delegate, actor=actor, now=now)
         fill_places(event, now=now)

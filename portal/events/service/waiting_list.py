@@ -124,7 +124,7 @@ def end_offer(delegate: Delegate, *, now: datetime) -> None:
     step = make_step(delegate, "expire", actor=PORTAL, now=now)
     record_action(DelegateAction.EXPIRED, delegate, actor=PORTAL, now=now, step=step)
     if now < delegate.event.ends_at:
-        mail.queue(*letters.expiry_letters(delegate))
+        mail.queue(*letters.expiry_letters(delegate, people_for_vacancy(delegate, now=now)))
 
 
 def offer_place(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
@@ -167,4 +167,4 @@ def shorten_offers(event: Event, *, now: datetime) -> None:
             now=now,
         )
         if now < event.ends_at:
-            mail.queue(*letters.offer_ends(delegate))
+            mail.queue(*letters.offer_ends(delegate, people_for_vacancy(delegate, now=now)))

@@ -9,6 +9,7 @@ from sqlalchemy.orm import aliased
 from portal.members.merges import consultations, interests
 from portal.models import (
     ACTIVE_STATES,
+    Affiliation,
     Assessment,
     AssessmentExpert,
     AssessmentState,
@@ -72,7 +73,7 @@ def of_organisations(
     """Return the rows that a merge of organisations concerns, by the key of their sentence."""
     held_for = {"organisation_id": duplicate.id}
     return {
-        "seats_end": select_seats(now=now).filter_by(**held_for),
+        "seats_end": select_seats_for(duplicate, now=now),
         "answers_lapse": select_answers_for(duplicate, now=now),
         "parts_end": select(InitiativePerson.id).filter_by(**held_for, ended_at=None),
         "drafts_deleted": select_drafts(survivor, duplicate, now=now),
@@ -80,15 +81,23 @@ def of_organisations(
 
 
 def select_seats(*, now: datetime) -> Select[UUID]:
-    """Select the seats that are not over."""
-    return select(BodySeat.id).where(or_(BodySeat.ends_at.is_(None), BodySeat.ends_at > now))
+    """Select the seats that are not over, nor were taken back before they began."""
+    lasts = (BodySeat.ends_at > now) & (BodySeat.ends_at > BodySeat.starts_at)
+    return select(BodySeat.id).where(or_(BodySeat.ends_at.is_(None), lasts))
+
+
+def select_seats_for(organisation: Organisation, *, now: datetime) -> Select[UUID]:
+    """Select the seats that end with the roles in an organisation; those of outsiders move."""
+    people = select(Affiliation.person_id).filter_by(organisation_id=organisation.id, ends_at=None)
+    held_for = select_seats(now=now).filter_by(organisation_id=organisation.id)
+    return held_for.where(BodySeat.person_id.in_(people))
 
 
 def select_answers_for(organisation: Organisation, *, now: datetime) -> Select[UUID]:
     """Select the answers to open proposals by those who sit for an organisation, in any term."""
     used = aliased(BodySeat)
-    sits = select_seats(now=now).filter_by(
-        organisation_id=organisation.id, person_id=used.person_id, body_id=used.body_id
+    sits = select_seats_for(organisation, now=now).filter_by(
+        person_id=used.person_id, body_id=used.body_id
     )
     return (
         select(WrittenAnswer.id)

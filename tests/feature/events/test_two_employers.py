@@ -9,6 +9,8 @@ from portal.events.mails.letters import link_token
 from portal.events.queries.calendars import places_of
 from portal.events.service import delegates
 from portal.events.service.place_owners import claim_places
+from portal.events.service.reminders import remind_of_offer
+from portal.events.service.waiting_list import expire_offer
 from portal.models import Affiliation, DelegateState, OutgoingMail, Registration
 from portal.platform.database import transaction
 from tests.factories import days
@@ -186,3 +188,33 @@ def test_the_company_hears_that_a_vacant_request_is_approved(browser, session, m
     browser.send("events.approve", id=left.place.id)
     letter = session.scalars(select(OutgoingMail).filter_by(person_id=other.id)).one()
     assert letter.subject.startswith("Kari Nes has a place")
+
+
+def test_the_company_hears_of_another_ticket_for_its_vacant_place(browser, session, make, left):
+    dearer = make.ticket(left.ticket.event, 9, price_ore=500_000, vat_code="standard")
+    other = make.colleague(left.firm)
+    browser.sign_in(make.staff("events"))
+    browser.fill("events.change_ticket", {"ticket_id": str(dearer.id)}, id=left.place.id)
+    letter = session.scalars(select(OutgoingMail).filter_by(person_id=other.id)).one()
+    assert letter.subject.startswith("The ticket of Kari Nes")
+
+
+@pytest.mark.parametrize(
+    ("job", "after", "subject"),
+    [(remind_of_offer, 1.9, "Answer by"), (expire_offer, 2.1, "The offer of a place to Kari")],
+)
+def test_the_company_hears_that_an_offer_of_a_vacant_place_ends(
+    app, browser, session, make, job, after, subject
+):
+    firm, act = make.Organisation(), EventActions(app, session)
+    boss, kari = make.colleague(firm), make.colleague(firm, "member", name="Kari Nes")
+    ticket = make.ticket(make.Event(open_to_all=True, offer_hours=48), 1)
+    [first] = act.register(ticket, "Ola Vik", by=boss, organisation=firm)
+    [waiting] = act.register(ticket, kari, by=kari, organisation=firm)
+    role = session.scalar(select(Affiliation).filter_by(person_id=kari.id))
+    browser.sign_in(boss)
+    browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)
+    act(delegates.withdraw_delegate, first, by=boss)
+    assert act.letters_to(boss.email)[-1].startswith("It is your turn")
+    act.run_as_system(job, waiting, now=days(after))
+    assert act.letters_to(boss.email)[-1].startswith(subject)

@@ -252,3 +252,18 @@ def test_the_vote_of_a_company_that_was_taken_over_makes_no_other_a_second_one(a
     session.add(BallotEntitlement(organisation=lost, **vote))
     merge_organisations(app, session, make, kept, bought)
     assert "votes_lapse" not in merge_organisations(app, session, make, kept, lost)
+
+
+def test_the_preview_counts_no_seat_that_goes_on(app, session, make):
+    kept, lost = make.Organisation(), make.Organisation()
+    seat = make.BodySeat(person=make.colleague(kept), organisation=lost)
+    preview = merge_organisations(app, session, make, kept, lost)
+    session.expire_all()
+    assert (seat.ends_at, seat.organisation) == (None, kept)
+    assert preview == {}
+
+
+def test_the_preview_counts_no_seat_that_was_taken_back_before_it_began(make, merge, lost):
+    first = days(30)
+    make.BodySeat(person=lost, starts_at=first, ends_at=first)
+    assert merge() == {}

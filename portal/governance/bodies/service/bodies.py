@@ -53,6 +53,10 @@ OTHER_READERS = Sentence(
     N_("It has meetings or votes already, and the assembly has other readers than the other kinds."
        " Make a new one instead.")
 )  # fmt: skip
+HAS_MEMBERS = Sentence(
+    N_("It has ordinary members, and the assembly has seats only for those who lead it. End those"
+       " seats first.")
+)  # fmt: skip
 COUNT_FIRST = N_(
     "A proposal in writing is open, and only the answers of those who accept the rules would count."
     " Tick this once it is counted or taken back."
@@ -125,6 +129,13 @@ def require_same_readers(body: Body, kind: BodyKind) -> None:
         raise Mistake("kind", OTHER_READERS)
 
 
+def require_seats_fit(body: Body, kind: BodyKind, seats: Sequence[BodySeat]) -> None:
+    """Refuse to turn a body into the assembly while it has seats that nobody is given there."""
+    becomes_assembly = kind is BodyKind.ASSEMBLY and body.kind is not BodyKind.ASSEMBLY
+    if becomes_assembly and any(seat.role not in rules.OF_ASSEMBLY for seat in seats):
+        raise Mistake("kind", HAS_MEMBERS)
+
+
 def require_no_open_proposal(body: Body) -> None:
     """Refuse to ask for the rules on competition while that would take votes from a proposal."""
     proposals = select(WrittenProcedure.id).filter_by(body_id=body.id, state=WrittenState.OPEN)
@@ -169,6 +180,7 @@ def edit_body(
     require_one_assembly(terms, but=body)
     require_same_readers(body, terms.kind)
     seats = queries.open_seats(body, now=now)
+    require_seats_fit(body, terms.kind, seats)
     require_room(body, terms.size, seats, now=now)
     changes_rivals = terms.rivals != body.rivals
     if changes_rivals:

@@ -206,3 +206,11 @@ def test_a_body_keeps_room_for_the_seats_that_are_to_begin(office, make, is_foll
     make.BodySeat(body=board, starts_at=days(-10))
     make.BodySeat(body=board, starts_at=days(6))
     office.fill("governance.edit_body", {"size": "2"}, slug=board.slug, expect=status)
+
+
+@pytest.mark.parametrize(("role", "status"), [(SeatRole.MEMBER, 422), (SeatRole.CHAIR, 302)])
+def test_a_body_with_ordinary_members_does_not_become_the_assembly(office, make, role, status):
+    body = make.BodySeat(body=make.Body(), role=role).body
+    make.BodySeat(body=body, ends_at=days(-1))
+    page = office.fill("governance.edit_body", {"kind": "assembly"}, slug=body.slug, expect=status)
+    assert status == 302 or "End those seats first" in page.select_one("#kind-error").text
