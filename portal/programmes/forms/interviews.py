@@ -10,6 +10,7 @@ from wtforms.validators import InputRequired
 from portal.models import Application, CallStage
 from portal.platform import language
 from portal.platform.auth.who import request_time
+from portal.programmes.forms.mentor_sessions import require_within_year
 from portal.programmes.queries import interviews as queries
 from portal.programmes.service.interviews import MOST_AT_ONCE, InterviewSeries
 from portal.web.forms.choices import as_id
@@ -48,6 +49,10 @@ class OfferTimesForm(ZonedForm):
     def about(cls, *subjects: CallStage, **_kwargs: object) -> Self:
         """Begin with half an hour each, on the clock of the call."""
         return cls(obj=subjects[0].call, minutes=30, number=1)
+
+    def validate_starts_at(self, field: ZonedField) -> None:
+        """Refuse a mistyped year: a time that an applicant took cannot be taken back."""
+        require_within_year(field.data.date() if field.data else None)
 
     def series(self) -> InterviewSeries:
         """Return what is offered."""

@@ -12,6 +12,7 @@ from portal.core.wording import Quotation
 from portal.models import Application, Reopening
 from portal.platform.auth.who import request_time
 from portal.platform.language import in_order, localized_text
+from portal.programmes.forms.mentor_sessions import require_within_year
 from portal.programmes.queries.answers import sections_of
 from portal.web.forms.fields import FormKey, MaxLength, Prose
 from portal.web.forms.reasons import ReasonInBothLanguages
@@ -55,6 +56,10 @@ class ReopenForm(ReasonInBothLanguages, ZonedForm):
         if reopening and request_time() < reopening.until and not form.is_submitted():
             form.fill_in(reopening)
         return form
+
+    def validate_until(self, field: ZonedField) -> None:
+        """Refuse a mistyped year: the letter would promise the applicant that time."""
+        require_within_year(field.data.date() if field.data else None)
 
     def fill_in(self, reopening: Reopening) -> None:
         """Begin with what was asked: saving replaces all of it."""

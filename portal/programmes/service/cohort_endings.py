@@ -361,6 +361,7 @@ def reinstate_participation(
     support.catch_up_agreement(participation, since=event.at, now=now)
     for request in queries.lock_owed_figures(participation):
         forget_reminder(request.id, CALL_REMINDER)
+    figure_requests.stop_comparing(participation, now=now)
     about = AuditContext(
         organisation_id=participation.organisation_id, step=step, note=plain_text(reason)
     )
@@ -377,6 +378,7 @@ def reinstate_milestone(
     """Let a company go on with a milestone that was dropped when it graduated."""
     step = MILESTONE.undo("drop", milestone, event.before or "", actor=actor)
     milestones.forget_note(milestone)
+    milestones.forget_former_owner(milestone, now=now)
     about = milestones.audit_context(
         milestone, actor=actor, step=step, note=plain_text(reason), own=False
     )

@@ -45,7 +45,7 @@ from portal.programmes.queries.start_requirements import start_items
 from portal.programmes.rules import cohorts as rules
 from portal.programmes.service import mentorings, milestones, support
 from portal.programmes.service.cohort_sessions import calendars_follow
-from portal.programmes.service.figure_requests import count_as_end, withdraw_after
+from portal.programmes.service.figure_requests import count_as_end, stop_comparing, withdraw_after
 from portal.programmes.service.mentor_sessions import booked_times_follow
 from portal.programmes.service.start_requirements import require_start
 from portal.programmes.workflow import APPLICATION, PARTICIPATION
@@ -116,6 +116,7 @@ def admit_company(
     about = AuditContext(organisation_id=organisation.id, note=reason)
     audit.record(CohortAction.JOINED, participation, actor=actor, now=now, about=about)
     end_waits(participation, waiting, actor=actor, now=now)
+    stop_comparing(participation, now=now)
     mail.queue(*letters.welcome(participation, people_to_tell(participation, now=now)))
     return participation
 

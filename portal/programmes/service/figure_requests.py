@@ -45,6 +45,7 @@ from portal.platform.reminders import was_reminded
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.mails import figures as letters
 from portal.programmes.queries import figure_requests as queries, register_lookups
+from portal.programmes.queries.portfolio_scope import is_of_applicant
 from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.queries.register_figures import record_to_use, register_figures
 from portal.programmes.rules import figure_times as times
@@ -336,6 +337,17 @@ def stop_asking(application: Application, *, actor: Actor, now: datetime) -> Non
     )
     for request in db.session.scalars(open_ones.with_for_update()):
         withdraw_request(request, actor=actor, now=now)
+
+
+def stop_comparing(place: Participation, *, now: datetime) -> None:
+    """Take back what a company is asked as one that was turned down: it is in the programme now."""
+    open_ones = select(FigureRequest).where(
+        FigureRequest.organisation_id == place.organisation_id,
+        FigureRequest.state.in_(queries.UNANSWERED),
+        is_of_applicant(place.cohort.programme),
+    )
+    for request in db.session.scalars(open_ones.order_by(FigureRequest.id).with_for_update()).all():
+        withdraw_request(request, actor=PORTAL, now=now)
 
 
 def withdraw_request(request: FigureRequest, *, actor: Actor, now: datetime) -> None:

@@ -23,7 +23,7 @@ from portal.platform import audit, language, mail
 from portal.platform.audit import AuditContext
 from portal.platform.cluster import today
 from portal.platform.locks import lock
-from portal.platform.organisations import people_of
+from portal.platform.organisations import is_affiliated, people_of
 from portal.platform.reminders import was_reminded
 from portal.platform.versions import require_version, short_hash
 from portal.programmes import policy
@@ -266,6 +266,7 @@ def judge_again(milestone: Milestone, *, actor: Actor, now: datetime) -> None:
         step = make_move("judge_again", milestone, actor=actor, now=now)
         milestone.assessed_at = milestone.assessed_by_id = None
         forget_note(milestone)
+    forget_former_owner(milestone, now=now)
     record_move("judge_again", milestone, step, actor=actor, now=now)
 
 
@@ -275,12 +276,20 @@ def forget_note(milestone: Milestone) -> None:
     milestone.save_reason(None)
 
 
+def forget_former_owner(milestone: Milestone, *, now: datetime) -> None:
+    """Take a milestone that goes on from an owner who left the company while it was closed."""
+    company_id = milestone.participation.organisation_id
+    if milestone.owner_id and not is_affiliated(milestone.owner_id, company_id, now=now):
+        milestone.owner = None
+
+
 def reopen_milestone(milestone: Milestone, *, actor: Actor, now: datetime) -> None:
     """Let a company go on with a milestone that it missed, or that was dropped by mistake."""
     lock(milestone.participation)
     step = make_move("reopen", milestone, actor=actor, now=now)
     if step.before is MilestoneState.DROPPED:
         forget_note(milestone)
+        forget_former_owner(milestone, now=now)
     give_time(milestone, now=now)
     record_move("reopen", milestone, step, actor=actor, now=now)
     if step.before is MilestoneState.DROPPED:  # its last letter said that it is dropped

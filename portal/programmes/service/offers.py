@@ -36,6 +36,7 @@ from portal.programmes.rules import offers as rules
 from portal.programmes.service import support
 from portal.programmes.service.cohort_sessions import calendars_follow
 from portal.programmes.service.cohorts import end_other_waits
+from portal.programmes.service.figure_requests import stop_comparing
 from portal.programmes.service.results import drop_barred_score
 from portal.programmes.workflow import APPLICATION, OFFER
 
@@ -193,6 +194,7 @@ def add_to_cohort(offer: Offer, *, actor: Actor, now: datetime) -> Participation
         db.session.add(participation)
     about = AuditContext(organisation_id=application.organisation_id)
     audit.record(CohortAction.JOINED, participation, actor=actor, now=now, about=about)
+    stop_comparing(participation, now=now)
     return participation
 
 

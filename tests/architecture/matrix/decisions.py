@@ -132,7 +132,7 @@ WAYS = {
         body={
             "sections": "{reopened_section}",
             "request": "How many?",
-            "until": "2040-01-01T12:00",
+            "until": f"{days(200):%Y-%m-%d}T12:00",
         },
     ),  # fmt: skip
     "programmes.close_again": To(values={"id": "{reopened}"}),

@@ -2,6 +2,7 @@
 
 from tests.architecture.matrix import To
 from tests.architecture.sample_data.programmes import ANSWERS
+from tests.factories.base import days
 
 # The columns are those of `members`: s = stranger, nu = newcomer and unverified, mra = member,
 # representative and administrator of the organisation, f = administrator of another, PMEDB =
@@ -190,7 +191,8 @@ CALL = TITLES | {
 }  # fmt: skip
 SEEN = {"edited_version": "1"}
 TIMES = {
-    "starts_at": "2040-01-01T10:00", "minutes": "30", "number": "2", "zone": "Europe/Oslo",
+    "starts_at": f"{days(200):%Y-%m-%d}T10:00", "minutes": "30", "number": "2",
+    "zone": "Europe/Oslo",
 }  # fmt: skip
 STAGE = NAMES | {"kind": "scoring", "reviews_wanted": "2", "reviews_from_trade": "0"}
 SCORED = {"label_en": "Team", "weight": "1", "comment": "never", "required": "y"}
@@ -296,7 +298,7 @@ WAYS = {
     "programmes.interview_times": To(
         values={"id": "{later_stage}"},
         body={
-            "starts_at": "2040-01-01T10:00",
+            "starts_at": f"{days(200):%Y-%m-%d}T10:00",
             "minutes": "30",
             "number": "2",
             "zone": "Europe/Oslo",

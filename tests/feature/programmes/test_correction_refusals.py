@@ -26,6 +26,11 @@ def test_pages_are_not_opened_until_a_time_that_has_passed(asking):
     assert asking.refusal(at="until") == "This time has passed. Choose a later one."
 
 
+def test_pages_are_not_opened_until_a_mistyped_year(asking):
+    asking.data["until"] = asking.typed["until"] = f"{days(365 + 3):%Y-%m-%dT12:00}"
+    assert asking.refusal(at="until") == "Choose a day within a year."
+
+
 def test_no_pages_are_opened_when_the_deadline_was_moved_meanwhile(call, asking):
     call.closes_at = days(5)
     assert asking.refusal() == "The applicant can correct everything still. Write to them instead."

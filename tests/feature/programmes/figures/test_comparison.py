@@ -5,7 +5,14 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from portal.models import ApplicationState, FigureRequest, OutgoingMail
+from portal.core import clock
+from portal.models import (
+    ApplicationState,
+    FigureRequest,
+    FigureRequestState,
+    OutgoingMail,
+    Participation,
+)
 from tests.factories.base import days
 from tests.feature.programmes.records import mails
 
@@ -112,3 +119,63 @@ def test_an_applicant_reads_of_no_last_time_and_who_can_take_the_consent_back(
     assert "Whoever may sign for it can take that back" in letter
     browser.sign_in(lead)
     assert "It takes two minutes" in browser.get("site.desk").text
+
+
+@pytest.fixture
+def compared(session, make, run_jobs, cohort, company, founder):
+    """What a company is asked a year after it was turned down."""
+    make.Application(
+        call=make.Call(cohort=cohort, closed=True), organisation=company, sent=True,
+        state=ApplicationState.UNSUCCESSFUL, lead_id=founder.id, figures_agreed_at=days(-400),
+        ended_at=days(-370),
+    )  # fmt: skip
+    run_jobs()
+    return session.scalars(select(FigureRequest)).one()
+
+
+def reminders(session):
+    return [subject for _to, subject in mails(session) if "We still miss" in subject]
+
+
+@pytest.mark.parametrize("way", ["offer", "taken in", "other programme"])
+def test_an_applicant_who_gets_a_place_is_not_chased_for_the_comparison(
+    browser, session, make, later, run_jobs, team, cohort, company, founder, compared, way
+):
+    following = make.Cohort(
+        programme=make.Programme() if way == "other programme" else cohort.programme,
+        starts_on=date(2026, 9, 1), ends_on=date(2027, 2, 1),
+    )  # fmt: skip
+    if way == "offer":
+        again = make.Application(
+            call=make.Call(cohort=following), organisation=company, sent=True, state="offered"
+        )
+        make.Offer(application=again, expires_at=days(10))
+        browser.sign_in(founder)
+        browser.fill("programmes.accept_offer", {"agrees": "y"}, id=again.id)
+    else:
+        browser.sign_in(team)
+        answers = {"organisation": company.display_name, "reason": "A place is free."}
+        browser.fill("programmes.admit", answers, id=following.id)
+    later(2026, 3, 18)
+    run_jobs()
+    browser.sign_in(founder, now=clock.now())
+    is_on_desk = "It takes two minutes" in browser.get("site.desk").text
+    is_compared = way == "other programme"
+    assert (bool(reminders(session)), is_on_desk) == (is_compared, is_compared)
+
+
+def test_an_applicant_whose_place_never_begins_is_asked_for_the_comparison_again(
+    browser, session, make, run_jobs, team, cohort, company, compared
+):
+    following = make.Cohort(
+        programme=cohort.programme, starts_on=date(2026, 9, 1), ends_on=date(2027, 2, 1)
+    )
+    browser.sign_in(team)
+    answers = {"organisation": company.display_name, "reason": "A place is free."}
+    browser.fill("programmes.admit", answers, id=following.id)
+    place = session.scalars(select(Participation)).one()
+    browser.fill("programmes.leave_cohort", {"reason": "No time this year."}, id=place.id)
+    run_jobs()
+    assert compared.state is FigureRequestState.OPEN
+    browser.fill("programmes.readmit", {"reason": "They have time after all."}, id=place.id)
+    assert compared.state is FigureRequestState.WAIVED

@@ -97,6 +97,32 @@ def test_a_former_owner_is_not_told_the_new_day(browser, make, session, team, pl
     assert (former.email in readers, owner.email in readers) == (False, True)
 
 
+@pytest.mark.parametrize("has_left", [True, False])
+@pytest.mark.parametrize("way", ["reopened", "readmitted"])
+def test_a_milestone_that_goes_on_is_not_left_with_who_has_left(
+    browser, make, session, team, place, company, founder, way, has_left
+):
+    owner = make.colleague(company, "member")
+    milestone = make.Milestone(participation=place, owner=owner, due_on=days(20).date())
+    browser.sign_in(team)
+    if way == "reopened":
+        browser.fill("programmes.drop_milestone", {"reason": "Not needed."}, id=milestone.id)
+    else:
+        browser.fill("programmes.finish_participation", {"reason": "Done early."}, id=place.id)
+    if has_left:
+        role = session.scalars(select(Affiliation).filter_by(person_id=owner.id)).one()
+        browser.sign_in(founder)
+        browser.send("members.end_affiliation", slug=company.slug, id=role.id)
+        browser.sign_in(team)
+    if way == "reopened":
+        browser.send("programmes.move_milestone", id=milestone.id, move="reopen")
+    else:
+        browser.fill("programmes.readmit", {"reason": "It goes on."}, id=place.id)
+    page = browser.get("programmes.milestone", id=milestone.id)
+    named = page.find("dt", string="Who sees to it").find_next("dd").text
+    assert named == ("Nobody in particular" if has_left else owner.name)
+
+
 def test_calendars_follow_a_company_into_the_one_that_it_is_merged_with(
     browser, make, session, planned, team, cohort, company, founder, merged
 ):

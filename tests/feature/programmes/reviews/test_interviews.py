@@ -6,8 +6,9 @@ from sqlalchemy import select
 from portal.models import Affiliation, ConflictState, InterviewTime, OutgoingMail
 from tests.factories import days
 
+DAY = days(30).date()
 TIMES = {
-    "starts_at": "2040-01-01T10:00", "minutes": "30", "number": "2", "place": "Room 2",
+    "starts_at": f"{DAY}T10:00", "minutes": "30", "number": "2", "place": "Room 2",
     "zone": "Europe/Oslo",
 }  # fmt: skip
 
@@ -138,18 +139,18 @@ def test_a_talk_that_was_held_stays_with_who_withdraws(browser, session, invited
 
 @pytest.mark.parametrize("clock", ["09:15", "10:45"])
 def test_talks_in_one_place_do_not_overlap(browser, session, read, invited, clock):
-    more = TIMES | {"starts_at": f"2040-01-01T{clock}"}
+    more = TIMES | {"starts_at": f"{DAY}T{clock}"}
     page = browser.send("programmes.interview_times", more, id=read.stage.id, expect=422)
     assert "overlap the talk on" in page.text
     assert session.query(InterviewTime).count() == 2
     browser.send("programmes.interview_times", more | {"place": "Room 3"}, id=read.stage.id)
-    before = TIMES | {"starts_at": "2040-01-01T09:00"}
+    before = TIMES | {"starts_at": f"{DAY}T09:00"}
     browser.send("programmes.interview_times", before, id=read.stage.id)
     assert session.query(InterviewTime).count() == 6
 
 
 @pytest.mark.parametrize(
-    "change", [{"minutes": "60"}, {"starts_at": "2040-01-01T10:15", "place": "room 2"}]
+    "change", [{"minutes": "60"}, {"starts_at": f"{DAY}T10:15", "place": "room 2"}]
 )
 def test_nearly_the_same_times_are_refused(browser, session, read, invited, change):
     page = browser.send("programmes.interview_times", TIMES | change, id=read.stage.id, expect=422)
@@ -183,3 +184,13 @@ def test_times_are_offered_and_taken_within_one_stage(browser, session, make, re
     answer = {"time_id": str(theirs.id)}
     browser.send("programmes.take_interview_time", answer, id=late.id, expect={404, 422})
     assert theirs.application_id is None
+
+
+def test_talks_in_a_mistyped_year_are_offered_to_nobody(browser, make, session, team, read):
+    read.stage.kind = "interview"
+    make.colleague(read("Alfa", 50.0)[0].application.organisation, "administrator")
+    browser.sign_in(team)
+    typed = TIMES | {"starts_at": f"{days(365 + 10):%Y-%m-%d}T10:00"}
+    page = browser.fill("programmes.interview_times", typed, id=read.stage.id, expect=422)
+    assert "Choose a day within a year." in page.text
+    assert session.scalars(select(OutgoingMail)).all() == []

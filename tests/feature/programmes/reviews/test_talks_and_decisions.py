@@ -4,9 +4,11 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import InterviewTime, OutgoingMail
+from tests.factories.base import days
 from tests.feature.programmes.records import approved
 
-TIMES = {"starts_at": "2040-01-01T10:00", "minutes": "30", "number": "1", "zone": "Europe/Oslo"}
+DAY = days(30).date()
+TIMES = {"starts_at": f"{DAY}T10:00", "minutes": "30", "number": "1", "zone": "Europe/Oslo"}
 
 
 @pytest.mark.parametrize("outcome", ["advance", "waitlist", "offer", "unsuccessful"])
@@ -25,5 +27,5 @@ def test_the_letter_of_a_decision_calls_the_talk_off(
     approved(make, application, team, colleague, outcome=outcome)
     browser.fill("programmes.publish_decisions", id=application.call_id)
     text = session.scalars(select(OutgoingMail.text).filter_by(recipient=founder.email)).one()
-    assert "Our talk on Sunday 1 January 2040" in " ".join(text.split())
+    assert f"Our talk on {DAY:%A} {DAY.day} {DAY:%B %Y}" in " ".join(text.split())
     assert time.application_id is None
