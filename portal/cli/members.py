@@ -16,7 +16,6 @@ from portal.core import clock
 from portal.core.addresses import email_address
 from portal.core.errors import Refused
 from portal.extensions import db
-from portal.members.accounts.queries import email_owners
 from portal.members.imports import apply, queries, rules, service
 from portal.members.imports.plan.preview import preview_row
 from portal.members.imports.plan.row_plan import RowPlan
@@ -40,9 +39,9 @@ from portal.models import (
     ImportState,
     ImportVerdict,
     MemberImport,
-    Person,
     RegisterMark,
 )
+from portal.models.members.addresses import has_address
 from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 from portal.platform.language import translate, translate_sentence
@@ -230,9 +229,7 @@ def acting_staff(by: str | None) -> Actor:
     """Find in whose name the list is brought in; without an address the one administrator."""
     now = clock.now()
     staff = queries.select_importers(now=now)
-    if by:
-        holder = email_owners.select_holder(email_address(by)).with_only_columns(Person.id)
-        staff = staff.where(Person.id.in_(holder))
+    staff = staff.where(has_address(email_address(by))) if by else staff
     people = db.session.scalars(staff.limit(2)).all()
     if len(people) != 1:
         raise click.ClickException(

@@ -14,7 +14,6 @@ from portal.models import (
     AnySelect,
     Article,
     ArticleRevision,
-    EmailAddress,
     Event,
     EventState,
     Initiative,
@@ -29,6 +28,7 @@ from portal.models import (
     initiative_article,
     initiative_event,
 )
+from portal.models.members.addresses import has_address
 from portal.models.members.membership import shown_to_all
 from portal.platform.language import by_name
 from portal.platform.moments import moments
@@ -214,8 +214,7 @@ def nearest_events(
 
 def account(email: str) -> Person | None:
     """Return whose account has this address, if it is in use; an erasure is waited for."""
-    owner = select(EmailAddress.person_id).where(EmailAddress.address == email)
-    query = select(Person).where(Person.id.in_(owner), Person.state == PersonState.ACTIVE)
+    query = select(Person).where(has_address(email), Person.state == PersonState.ACTIVE)
     return db.session.scalar(query.with_for_update(read=True, key_share=True))
 
 

@@ -161,6 +161,11 @@ class RemovedAddress(Row):
     address: Mapped[str] = mapped_column(BY_LETTER)
 
 
+def has_address(address: str) -> ColumnElement[bool]:
+    """Return what is true of the person whose address it is, their first or another."""
+    return Person.id.in_(select(EmailAddress.person_id).where(EmailAddress.address == address))
+
+
 def is_reachable() -> ColumnElement[bool]:
     """Return what is true of people whose letters are not known to come back."""
     return ~exists().where(

@@ -31,13 +31,13 @@ from portal.models import (
     AgendaItem,
     BodyMeeting,
     BodyMeetingState,
-    EmailAddress,
     MeetingAttendance,
     MemberAttendance,
     Person,
     Presence,
     Recusal,
 )
+from portal.models.members.addresses import has_address
 from portal.platform import audit
 from portal.platform.locks import lock
 
@@ -205,8 +205,7 @@ def takes_part(person_id: UUID, meeting: BodyMeeting, *, now: datetime) -> bool:
 
 def find_representative(meeting: BodyMeeting, address: str, *, now: datetime) -> UUID:
     """Return who has an address among the people of the assembly. Refuses any other."""
-    owner = select(EmailAddress.person_id).where(EmailAddress.address == address)
-    person = db.session.scalar(select_people(meeting.body, now=now).where(Person.id.in_(owner)))
+    person = db.session.scalar(select_people(meeting.body, now=now).where(has_address(address)))
     if person is None:
         raise Mistake("address", NOBODY)
     return person.id

@@ -3,10 +3,11 @@
 from sqlalchemy import select
 
 from portal.extensions import db
-from portal.models import EmailAddress, Person, PersonState
+from portal.models import Person, PersonState
+from portal.models.members.addresses import has_address
 
 
 def person(address: str) -> Person | None:
     """Return who has an address."""
-    rows = select(Person).join(EmailAddress).where(EmailAddress.address == address)
-    return db.session.scalar(rows.where(Person.state == PersonState.ACTIVE))
+    rows = select(Person).where(has_address(address), Person.state == PersonState.ACTIVE)
+    return db.session.scalar(rows)

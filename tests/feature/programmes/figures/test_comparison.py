@@ -17,15 +17,19 @@ from tests.factories.base import days
 from tests.feature.programmes.records import mails
 
 
+def turned_down_last_year(make, cohort, company, lead):
+    return make.Application(
+        call=make.Call(cohort=cohort, closed=True), organisation=company, sent=True,
+        state=ApplicationState.UNSUCCESSFUL, lead_id=lead.id, figures_agreed_at=days(-400),
+        ended_at=days(-370),
+    )  # fmt: skip
+
+
 @pytest.mark.parametrize("got_in", [True, False])
 def test_an_applicant_who_has_taken_part_in_the_programme_since_is_no_comparison(
     session, make, run_jobs, cohort, company, founder, got_in
 ):
-    application = make.Application(
-        call=make.Call(cohort=cohort, closed=True), organisation=company, sent=True,
-        state=ApplicationState.UNSUCCESSFUL, lead_id=founder.id, figures_agreed_at=days(-400),
-        ended_at=days(-370),
-    )  # fmt: skip
+    application = turned_down_last_year(make, cohort, company, founder)
     programme = cohort.programme if got_in else make.Programme()
     make.Participation(cohort=make.Cohort(programme=programme), organisation=company)
     run_jobs()
@@ -37,11 +41,7 @@ def test_an_applicant_who_has_taken_part_in_the_programme_since_is_no_comparison
 def test_a_place_that_never_began_does_not_end_the_comparison(
     browser, session, make, run_jobs, cohort, company, founder, state
 ):
-    application = make.Application(
-        call=make.Call(cohort=cohort, closed=True), organisation=company, sent=True,
-        state=ApplicationState.UNSUCCESSFUL, lead_id=founder.id, figures_agreed_at=days(-400),
-        ended_at=days(-370),
-    )  # fmt: skip
+    application = turned_down_last_year(make, cohort, company, founder)
     following = make.Cohort(programme=cohort.programme)
     place = make.Participation(cohort=following, organisation=company, state=state)
     browser.sign_in(founder)
@@ -108,11 +108,7 @@ def test_an_applicant_reads_of_no_last_time_and_who_can_take_the_consent_back(
     browser, session, make, run_jobs, cohort, company
 ):
     lead = make.colleague(company, "member")
-    make.Application(
-        call=make.Call(cohort=cohort, closed=True), organisation=company, sent=True,
-        state=ApplicationState.UNSUCCESSFUL, lead_id=lead.id, figures_agreed_at=days(-400),
-        ended_at=days(-370),
-    )  # fmt: skip
+    turned_down_last_year(make, cohort, company, lead)
     run_jobs()
     letter = " ".join(session.scalars(select(OutgoingMail.text)).one().split())
     assert "it takes two minutes" in letter
@@ -124,11 +120,7 @@ def test_an_applicant_reads_of_no_last_time_and_who_can_take_the_consent_back(
 @pytest.fixture
 def compared(session, make, run_jobs, cohort, company, founder):
     """What a company is asked a year after it was turned down."""
-    make.Application(
-        call=make.Call(cohort=cohort, closed=True), organisation=company, sent=True,
-        state=ApplicationState.UNSUCCESSFUL, lead_id=founder.id, figures_agreed_at=days(-400),
-        ended_at=days(-370),
-    )  # fmt: skip
+    turned_down_last_year(make, cohort, company, founder)
     run_jobs()
     return session.scalars(select(FigureRequest)).one()
 
