@@ -98,15 +98,18 @@ def test_a_former_owner_is_not_told_the_new_day(browser, make, session, team, pl
 
 
 @pytest.mark.parametrize("has_left", [True, False])
-@pytest.mark.parametrize("way", ["reopened", "readmitted"])
+@pytest.mark.parametrize("way", ["reopen", "judge_again", "readmitted"])
 def test_a_milestone_that_goes_on_is_not_left_with_who_has_left(
     browser, make, session, team, place, company, founder, way, has_left
 ):
     owner = make.colleague(company, "member")
     milestone = make.Milestone(participation=place, owner=owner, due_on=days(20).date())
     browser.sign_in(team)
-    if way == "reopened":
+    if way == "reopen":
         browser.fill("programmes.drop_milestone", {"reason": "Not needed."}, id=milestone.id)
+    elif way == "judge_again":
+        milestone.assessed_by_id, milestone.assessed_at = team.id, days(0)
+        milestone.state, milestone.submitted_at = "achieved", days(-1)
     else:
         browser.fill("programmes.finish_participation", {"reason": "Done early."}, id=place.id)
     if has_left:
@@ -114,10 +117,10 @@ def test_a_milestone_that_goes_on_is_not_left_with_who_has_left(
         browser.sign_in(founder)
         browser.send("members.end_affiliation", slug=company.slug, id=role.id)
         browser.sign_in(team)
-    if way == "reopened":
-        browser.send("programmes.move_milestone", id=milestone.id, move="reopen")
-    else:
+    if way == "readmitted":
         browser.fill("programmes.readmit", {"reason": "It goes on."}, id=place.id)
+    else:
+        browser.send("programmes.move_milestone", id=milestone.id, move=way)
     page = browser.get("programmes.milestone", id=milestone.id)
     named = page.find("dt", string="Who sees to it").find_next("dd").text
     assert named == ("Nobody in particular" if has_left else owner.name)
