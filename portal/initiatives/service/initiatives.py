@@ -39,6 +39,7 @@ from portal.platform import audit, files, mail
 from portal.platform.auth.roles import in_force
 from portal.platform.cluster import today
 from portal.platform.files import Upload
+from portal.platform.language import in_both
 from portal.platform.locks import lock
 from portal.platform.organisations import find_organisation, why_ambiguous
 from portal.platform.versions import bump_version, require_version
@@ -355,7 +356,7 @@ def add_person(
         listed=colleague.listed, created_at=now, organisation_id=db.session.scalar(first),
     )  # fmt: skip
     db.session.add(row)
-    audit.record(InitiativeAction.PERSON_JOINED, row, actor=actor, now=now)
+    audit_role(InitiativeAction.PERSON_JOINED, row, actor=actor, now=now)
     mail.queue(letters.welcome_letter(row))
     return row
 
@@ -381,18 +382,27 @@ def change_person(
     row.ended_at = now
     db.session.flush()  # one row of a person is live at a time
     new = InitiativePerson(
-        initiative=row.initiative, person_id=row.person_id, organisation_id=row.organisation_id,
+        initiative=row.initiative, person=row.person, organisation_id=row.organisation_id,
         role=role, title=title, listed=listed, created_at=now,
     )  # fmt: skip
     db.session.add(new)
-    audit.record(InitiativeAction.PERSON_CHANGED, new, actor=actor, now=now)
+    audit_role(InitiativeAction.PERSON_CHANGED, new, actor=actor, now=now)
 
 
 def end_person(row: InitiativePerson, *, actor: Actor, now: datetime) -> None:
     """Let somebody work in an initiative no more."""
     row.ended_at = now
-    audit.record(InitiativeAction.PERSON_LEFT, row, actor=actor, now=now)
+    audit_role(InitiativeAction.PERSON_LEFT, row, actor=actor, now=now)
     notify_of_end(row, actor=actor)
+
+
+def audit_role(
+    action: InitiativeAction, row: InitiativePerson, *, actor: Actor, now: datetime
+) -> None:
+    """Audit an action on somebody's role, in the history of the initiative."""
+    role = audit.in_both("part", in_both(Sentence(row.role.label)))
+    about = audit.AuditContext(note=row.person.name, internal=True, details=role)
+    audit.record(action, row.initiative, actor=actor, now=now, about=about)
 
 
 def notify_of_end(row: InitiativePerson, *, actor: Actor) -> None:

@@ -121,7 +121,7 @@ def test_whose_role_ends_with_their_company_is_told_and_it_is_audited(app, make,
     row = make.InitiativePerson(person=colleague, organisation=company)
     merge_organisations(app, session, make, make.Organisation(), company)
     assert "You are not in “The AI centre” any more" in subjects_to(session, colleague.email)
-    actions = session.scalars(select(AuditEvent.action).filter_by(subject_id=row.id))
+    actions = session.scalars(select(AuditEvent.action).filter_by(subject_id=row.initiative_id))
     assert actions.all() == ["initiative.person_left"]
 
 
@@ -135,3 +135,34 @@ def test_who_is_erased_gets_no_letter_about_their_role(app, make, session):
         person, staff = (db.session.get_one(Person, id) for id in ids)
         wipe_identity(person, actor=actor_of(staff, now=now), now=now)
     assert not [each for each in subjects_to(session, address) if "The AI centre" in each]
+
+
+def test_the_history_says_who_got_which_role_from_whom(browser, make, session, lead):
+    colleague, slug = make.Person(name="Kari Lund"), lead.initiative.slug
+    browser.sign_in(lead.person)
+    browser.fill("initiatives.add_person", {"email": colleague.email}, slug=slug)
+    live = select(InitiativePerson.id).filter_by(person_id=colleague.id, ended_at=None)
+    browser.fill("initiatives.change_person", {"role": "lead"}, id=session.scalar(live))
+    browser.send("initiatives.end_person", id=session.scalar(live))
+    lines = [
+        each.text for each in browser.get("initiatives.manage", slug=slug).select("#timeline li")
+    ]
+    ended, changed, given = lines
+    assert "Role in an initiative ended" in ended
+    assert InitiativeRole.LEAD.label in changed
+    assert InitiativeRole.LEAD.label not in given
+    assert all("Kari Lund" in each and lead.person.name in each for each in lines)
+
+
+def test_the_history_does_not_name_who_was_erased(app, browser, make, session, lead):
+    company, slug = make.Organisation(), lead.initiative.slug
+    colleague, office = make.colleague(company, "member"), make.staff("membership")
+    browser.sign_in(lead.person)
+    browser.fill("initiatives.add_person", {"email": colleague.email}, slug=slug)
+    name, ids, now = colleague.name, (colleague.id, office.id), days(0)
+    assert name in browser.get("initiatives.manage", slug=slug).select("#timeline")[0].text
+    session.commit()
+    with app.app_context(), transaction():
+        person, staff = (db.session.get_one(Person, id) for id in ids)
+        wipe_identity(person, actor=actor_of(staff, now=now), now=now)
+    assert name not in browser.get("initiatives.manage", slug=slug).text
