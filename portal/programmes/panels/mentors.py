@@ -36,6 +36,11 @@ STOPPED = (
     N_("%(mentor)s is no mentor any more"),
     N_("Followed %(companies)s. Find them another mentor."),
 )
+BLOCKED = (
+    N_("%(mentor)s cannot sign in"),
+    N_("Follows %(companies)s, but the account is blocked. If that lasts, press “No mentor any"
+       " more”."),
+)  # fmt: skip
 
 ENTRY = AdminEntry(
     label=N_("Mentors"),
@@ -109,18 +114,18 @@ def full_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
 
 
 def absent_line(row: ResultRow, *, actor: Actor, now: datetime) -> DeskItem:
-    """Return the line about a mentor who is away for a while, or who stopped."""
+    """Return the line about a mentor who is away for a while, is blocked, or stopped."""
     values = {
         "mentor": row.name, "away_from": row.away_from, "away_until": row.away_until,
         "companies": list_names(sorted({*row.companies.split("\n")}, key=name_key)),
     }  # fmt: skip
-    title, why = STOPPED if row.ended_on else AWAY
+    title, why = STOPPED if row.ended_on else BLOCKED if row.is_blocked else AWAY
     return DeskItem(
         title=Sentence(title, values),
         why=Sentence(why, values),
         endpoint="mentors.index" if row.ended_on else "mentors.mentor",
         values={} if row.ended_on else {"id": row.id},
-        waits=row.ended_on is not None,
+        waits=row.ended_on is not None or row.is_blocked,
     )
 
 

@@ -30,6 +30,7 @@ from portal.models import (
     Organisation,
     Participation,
     Person,
+    PersonState,
     SessionState,
     StaffRole,
 )
@@ -134,25 +135,27 @@ def select_full_mentors(actor: Actor, *, now: datetime) -> AnySelect | None:
 
 
 def select_absent_mentors(actor: Actor, *, now: datetime) -> AnySelect | None:
-    """Select who is away or stopped lately, with the companies that they follow for this person."""
+    """Select who is away, blocked or stopped lately, with their companies of this person."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
     away = and_(IS_MENTOR, GOES_ON, Mentor.away_until >= today(now=now))
-    stopped = stopped_lately(now=now) & actor.is_outside(Participation.organisation_id)
+    is_blocked = Person.state == PersonState.BLOCKED
+    gone = or_(stopped_lately(now=now), and_(IS_MENTOR, GOES_ON, is_blocked))
+    gone &= actor.is_outside(Participation.organisation_id)
     names = func.aggregate_strings(Organisation.display_name, "\n")
     return (
         select(
             Mentor.id, Person.name, Mentor.away_from, Mentor.away_until, Mentor.ended_on,
-            names.label("companies"),
+            is_blocked.label("is_blocked"), names.label("companies"),
         )
         .join(Mentoring.mentor)
         .join(Mentor.person)
         .join(Mentoring.participation)
         .join(Participation.cohort)
         .join(Participation.organisation)
-        .where(is_up_to(actor, now=now), or_(away, stopped))
-        .group_by(Mentor.id, Person.name, Mentor.away_from, Mentor.away_until, Mentor.ended_on)
-        .order_by(Mentor.ended_on.is_(None), Mentor.away_from, Mentor.id)
+        .where(is_up_to(actor, now=now), or_(away, gone))
+        .group_by(Mentor.id, Person.id)
+        .order_by(Mentor.ended_on.is_(None), ~is_blocked, Mentor.away_from, Mentor.id)
         .limit(FEW)
     )  # fmt: skip
 

@@ -103,6 +103,20 @@ def test_a_mentor_who_goes_away_or_stops_is_named_with_the_companies(
     assert "Followed Ravn Interactive." in line
 
 
+def test_a_blocked_mentor_is_on_the_desk_while_they_follow_a_company(browser, make, team, place):
+    mentor = make.Mentor(person=make.Person(name="Ola Berg", state="blocked"), hours_a_month=40)
+    make.Mentor(person=make.Person(name="Siri Dahl", state="blocked"))
+    make.Mentoring(mentor=mentor, participation=place)
+    browser.sign_in(team)
+    [line] = [each for each in lines(browser) if "cannot sign in" in each]
+    assert "Ola Berg cannot sign in Follows Nordlys Graphics, but the account is blocked." in line
+    assert "Blocked" in browser.get("mentors.mentor", id=mentor.id).select(".lead")[0].text
+
+    browser.press("mentors.mentor", "No mentor any more", id=mentor.id)
+    [line] = [each for each in lines(browser) if "Ola Berg" in each]
+    assert "Ola Berg is no mentor any more" in line
+
+
 def test_answers_that_nobody_read_lead_to_the_figures_of_the_cohort(
     browser, make, team, cohort, place
 ):
