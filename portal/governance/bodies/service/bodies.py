@@ -65,6 +65,9 @@ AWAITS_COUNT = Sentence(
     N_("A proposal in writing has closed, and this could change its result. Count the answers"
        " first, under Meetings.")
 )  # fmt: skip
+UNCOUNTED = Sentence(
+    N_("A proposal in writing has closed. Count the answers first, under Meetings.")
+)
 ONE_ASSEMBLY = N_("There is a members’ assembly already: %(name)s.")
 
 
@@ -286,6 +289,8 @@ def dissolve_body(body: Body, *, actor: Actor, now: datetime) -> None:
     if not policy.manages_body(actor, body):
         raise NotAllowed
     require_present(body)
+    if awaits_count(body, closed_by=now):  # it cannot be taken back any more
+        raise Refused(UNCOUNTED)
     if title := still_to_come(body, now=now):
         raise Refused(Sentence(CANCEL_FIRST, {"title": title}))
     body.dissolved_on = cluster.today(now=now)

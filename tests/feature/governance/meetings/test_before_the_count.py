@@ -96,3 +96,11 @@ def test_a_seat_from_after_the_close_is_given_before_the_count(at, browser, make
     at(days(3))
     browser.sign_in(make.staff("membership"))
     browser.fill("governance.appoint", from_day(make.Person(), -1), slug="styret")
+
+
+def test_a_body_is_dissolved_after_the_count_of_what_cannot_be_taken_back(browser, tied):
+    browser.send("governance.cancel_procedure", {"reason": "The end."}, id=tied.id, expect=409)
+    page = browser.send("governance.dissolve_body", slug="styret", expect=409)
+    assert "Count the answers first" in page.text
+    browser.press("governance.procedure", "Count the answers", id=tied.id)
+    browser.send("governance.dissolve_body", slug="styret")
