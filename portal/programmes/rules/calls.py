@@ -140,7 +140,12 @@ def promised_too_early(decision_on: date, closes_at: datetime, zone: str) -> Sen
 
 def already_promised(states: Collection[ApplicationState]) -> Sentence | None:
     """Refuse to cancel a call with offered, accepted or waitlisted applications."""
-    promised = {ApplicationState.OFFERED, ApplicationState.WAITLISTED, ApplicationState.ACCEPTED}
+    if ApplicationState.ACCEPTED in states:  # staff have nothing left to settle
+        return Sentence(
+            N_("Somebody has got a place through this call, so it cannot be cancelled. Close it as"
+               " decided after its deadline, once every applicant has an answer.")
+        )  # fmt: skip
+    promised = {ApplicationState.OFFERED, ApplicationState.WAITLISTED}
     if promised & set(states):
         return Sentence(
             N_("Somebody was offered a place or is on the waiting list. Settle that first, or close"

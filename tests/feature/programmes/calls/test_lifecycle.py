@@ -125,16 +125,20 @@ def test_cancelling_needs_a_reason(browser, draft):
     assert draft.state == "draft"
 
 
-@pytest.mark.parametrize("state", ["offered", "accepted", "waitlisted"])
-def test_a_call_whose_decisions_are_known_is_not_cancelled(browser, make, draft, state):
+@pytest.mark.parametrize(
+    ("state", "advice"),
+    [("offered", "Settle that first"), ("waitlisted", "Settle that first"),
+     ("accepted", "Close it as decided after its deadline")],
+)  # fmt: skip
+def test_a_call_whose_decisions_are_known_is_not_cancelled(browser, make, draft, state, advice):
     browser.fill("programmes.publish_call", id=draft.id)
     rank = 1 if state == "waitlisted" else None
     make.Application(call=draft, sent=True, state=state, waiting_rank=rank)
     opened = browser.get("programmes.cancel_call", id=draft.id).main
-    assert "Settle that first" in opened.text
+    assert advice in opened.text
     assert not opened.form
     page = browser.send("programmes.cancel_call", {"reason": "No."}, id=draft.id, expect=409)
-    assert "Settle that first" in page.text
+    assert advice in page.text
     assert draft.state == "published"
 
 
