@@ -33,8 +33,8 @@ FROM_REGISTERS = Sentence(
     N_("The public registers fill this figure in, so its meaning stays. Add another figure.")
 )
 IN_USE = Sentence(
-    N_("Companies have answered this already, and their answers would mean something else. Archive"
-       " this figure and add another.")
+    N_("Companies have answered this already, and their answers would mean something else. Choose"
+       " “Ask no more” in the list of figures, and add another.")
 )  # fmt: skip
 NAME_TAKEN = Sentence(
     N_("Another figure has this name now. Give one of the two another name first.")

@@ -58,7 +58,7 @@ def test_staff_add_figures_whose_meaning_stays_once_there_are_answers(
     page = browser.fill(
         "programmes.edit_figure", {"unit": "money"}, id=employees.id, expect=422
     )  # fmt: skip
-    assert page.select_one("#unit-error")
+    assert "“Ask no more”" in page.select_one("#unit-error").text
     browser.fill("programmes.edit_figure", {"name_en": "Staff"}, id=employees.id)
     assert employees.name_en == "Staff"
     browser.press("programmes.figures", "Ask no more")
