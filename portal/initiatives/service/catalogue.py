@@ -33,8 +33,8 @@ FIELDS = (
     "vat_code", "worth_ore", "scheme_id", "answer_days", "yearly", "benefit_key", "is_open",
 )  # fmt: skip
 UNIT_STAYS = Sentence(
-    N_("What companies asked for and got is counted in the old unit. Keep that, or close this offer"
-       " and make a new one.")
+    N_("What companies asked for and got is counted in the old unit. Keep it. For another unit,"
+       " untick “It can be asked for now” and make a new offer.")
 )  # fmt: skip
 
 

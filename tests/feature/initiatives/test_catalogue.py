@@ -16,6 +16,7 @@ def test_hours_that_were_asked_for_do_not_become_places(browser, make, item, exp
     browser.sign_in(expert.person)
     page = browser.fill("initiatives.edit_item", {"unit": "places"}, id=item.id, expect=422)
     assert "counted in the old unit" in page.select_one("#unit-error").text
+    assert page.select_one("label[for=is_open]").text.strip() in page.select_one("#unit-error").text
     browser.fill("initiatives.edit_item", {"yearly": "30"}, id=item.id)
     assert (item.unit, item.yearly) == (HelpUnit.HOURS, 30)
 
