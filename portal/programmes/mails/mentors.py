@@ -91,8 +91,8 @@ def absence_notice(mentoring: Mentoring, people: Iterable[Person]) -> Sequence[L
     words = (
         N_("%(mentor)s is away from %(away_from)s to %(away_until)s"),
         (N_("%(mentor)s, the mentor of %(company)s, is away from %(away_from)s to %(away_until)s."),
-         N_("What you had booked for these days is cancelled. You can book a time with another"
-            " mentor meanwhile.")),
+         N_("What you had booked for these days is cancelled, unless the mentor agreed to meet"
+            " while away. You can book a time with another mentor meanwhile.")),
     )  # fmt: skip
     return letters(mentoring, people, to_mentor=words, to_company=words)
 

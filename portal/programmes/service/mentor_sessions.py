@@ -349,10 +349,19 @@ def close_hours(mentor: Mentor, *, actor: Actor, now: datetime) -> None:
             cancel_session(session, reason="", reopen=False, actor=actor, now=now)
 
 
-def close_hours_while_away(mentor: Mentor, *, reason: str, actor: Actor, now: datetime) -> None:
+def booked_while_away(mentor: Mentor, *, now: datetime) -> list[MentorSession]:
+    """Return the times to come that a mentor agreed on though they are away."""
+    coming = queries.coming_sessions(mentor, now=now, most=None)
+    booked = (each for each in coming if each.state is SessionState.BOOKED)
+    return [each for each in booked if mentor.is_away(local_day(each.starts_at))]
+
+
+def close_hours_while_away(
+    mentor: Mentor, *, but: list[MentorSession], reason: str, actor: Actor, now: datetime
+) -> None:
     """Take back what a mentor has open while they are away, and cancel what companies booked."""
     for session in queries.coming_sessions(mentor, now=now, most=None):
-        if not mentor.is_away(local_day(session.starts_at)):
+        if session in but or not mentor.is_away(local_day(session.starts_at)):
             continue
         if session.state is SessionState.FREE:
             remove_office_hour(session, actor=actor, now=now)

@@ -172,10 +172,13 @@ def go_away(
         theirs = {"away_from": mentor.away_from, "away_until": mentor.away_until}
         require_version(mentor, version, theirs=theirs)
     was_over = mentor.away_until is None or mentor.away_until < today(now=now)
+    agreed = mentor_sessions.booked_while_away(mentor, now=now)  # the mentor chose those days
     mentor.away_from, mentor.away_until = absence.first, absence.last
     audit_mentor(MentorAction.AWAY, mentor, actor=actor, now=now)
     if absence.first:
-        mentor_sessions.close_hours_while_away(mentor, reason=absence.reason, actor=actor, now=now)
+        mentor_sessions.close_hours_while_away(
+            mentor, but=agreed, reason=absence.reason, actor=actor, now=now
+        )
     elif was_over:
         return True
     write = letters.absence_notice if absence.first else letters.return_notice

@@ -119,3 +119,17 @@ def test_an_older_form_does_not_replace_the_absence_that_the_mentor_entered(
     for _press in range(2):
         browser.send("mentors.away", data_to_submit(page.select_one("main form")), id=mentor.id)
     assert mentor.away_until == days(6).date()
+
+
+@pytest.mark.parametrize(("last", "then"), [(27, "booked"), (40, "cancelled")])
+def test_another_last_day_keeps_a_time_that_the_mentor_agreed_on_while_away(
+    browser, session, make, mentor, mentoring, place, ola, last, then
+):
+    later = make.MentorSession(booked=True, mentor=mentor, participation=place, starts_at=days(35))
+    browser.sign_in(ola)
+    away(browser, mentor, 20, 29)
+    when = {"starts_at": f"{days(25):%Y-%m-%dT12:00}"}
+    browser.fill("mentors.plan_session", when, id=mentoring.id)
+    browser.fill("mentors.away", {"away_until": str(days(last).date())}, id=mentor.id)
+    agreed = session.scalars(select(MentorSession).where(MentorSession.id != later.id)).one()
+    assert (agreed.state, later.state) == ("booked", then)
