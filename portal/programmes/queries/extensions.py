@@ -112,10 +112,14 @@ def lapsed_application(call: Call, organisation_id: UUID) -> Application | None:
     return db.session.scalar(last.with_for_update(of=Application))
 
 
-def earlier_application(call: Call, organisation_id: UUID) -> Application | None:
+def earlier_application(
+    call: Call, organisation_id: UUID, *, but: Application | None = None
+) -> Application | None:
     """Return the last application of an organisation to a call, whatever became of it."""
     statement = select(Application).where(
         Application.call_id == call.id, Application.organisation_id == organisation_id
     )
+    if but is not None:
+        statement = statement.where(Application.id != but.id)
     only = load_only(Application.id, Application.reference)
     return db.session.scalar(statement.options(only).order_by(Application.id.desc()).limit(1))

@@ -18,6 +18,7 @@ from portal.platform.locks import lock
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.queries import answers as queries
+from portal.programmes.queries.extensions import earlier_application
 from portal.programmes.rules import answers as rules
 
 NOT_ASKED = Sentence(N_("This answer cannot be changed now. Load the page again."))
@@ -74,10 +75,12 @@ def save_answers(
 
 
 def discard_uploads(draft: Application, replaced: Iterable[StoredFile]) -> None:
-    """Discard files of a draft, but for those that came with an earlier application's answers."""
-    for file in replaced:
-        if file.owner_id == draft.id and file.created_at >= draft.created_at:
+    """Discard files of a draft; those that came with an earlier application go back to it."""
+    for file in (each for each in replaced if each.owner_id == draft.id):
+        if file.created_at >= draft.created_at:
             files.discard(file)
+        elif earlier := earlier_application(draft.call, draft.organisation_id, but=draft):
+            file.owner_id = earlier.id  # or it would outlast the clearing of that one
 
 
 def is_changed(entry: AnswerInput, answer: Answer | None) -> bool:

@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from sqlalchemy import select, update
+from sqlalchemy import select
 
 from portal.extensions import db
 from portal.models import (
@@ -17,7 +17,6 @@ from portal.models import (
     Question,
     RubricCriterion,
     Section,
-    StoredFile,
 )
 from portal.programmes.queries import answers as answer_queries, calls as queries
 from portal.programmes.queries.stages import stages
@@ -68,13 +67,16 @@ def copy_stages(source: Call, target: Call) -> None:
 
 def copy_answers(earlier: Application, application: Application) -> None:
     """Give an application the answers of an earlier one to the same call, with their files."""
-    for answer in answer_queries.answers_of(earlier).values():
+    answers = answer_queries.answers_of(earlier)
+    for answer in answers.values():
         values = {name: getattr(answer, name) for name in OF_AN_ANSWER}
         db.session.add(Answer(application_id=application.id, **values))
-    table = Application.__tablename__
-    owned = StoredFile.owner_type.in_([table, answer_queries.CORRECTION])
-    moved = update(StoredFile).where(owned, StoredFile.owner_id == earlier.id)
-    db.session.execute(moved.values(owner_type=table, owner_id=application.id))
+    sections = answer_queries.published_sections(application.call_id)
+    questions = [question for section in sections for question in section.questions]
+    given = {key: answer.value for key, answer in answers.items()}
+    # Other files stay with the earlier application, and are cleared with it.
+    for file in answer_queries.files_in(questions, given).values():
+        file.owner_type, file.owner_id = Application.__tablename__, application.id
 
 
 def take_files_back(application: Application) -> None:

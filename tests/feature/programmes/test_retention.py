@@ -292,3 +292,25 @@ def test_only_the_reason_for_a_cleared_applicants_extension_goes(app, session, m
     end(session, draft, ApplicationState.LAPSED)
     assert clear(app) == 1
     assert [extension.reason for extension in extended] == ["", SECRET]
+
+
+def test_files_that_a_second_application_does_without_go_with_the_first(
+    app, browser, session, draft
+):
+    send_file(browser, draft, pdf(), "salaries.pdf", answer_short="Subtitles")
+    browser.fill("programmes.send", {"confirm": "y"}, id=draft.id)
+    send_file(browser, draft, pdf(), "plan.pdf")
+    browser.fill("programmes.send", {"confirm": "y"}, id=draft.id)
+    browser.fill("programmes.withdraw", id=draft.id)
+    browser.press("programmes.application", "Begin again", id=draft.id)
+    second = session.scalars(select(Application).filter_by(state="draft")).one()
+    send_file(browser, second, pdf(), "better.pdf")
+    browser.fill("programmes.send", {"confirm": "y"}, id=second.id)
+    link = browser.get("programmes.application", id=draft.id).select_one("main a[href^='/files/']")
+    browser.open("GET", link["href"])
+    session.rollback()
+    end(session, draft, ApplicationState.WITHDRAWN)
+    assert clear(app) == 1
+    session.rollback()
+    assert session.scalars(select(StoredFile.name)).all() == ["better.pdf"]
+    browser.open("GET", link["href"], expect=404)
