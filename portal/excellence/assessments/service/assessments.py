@@ -53,7 +53,7 @@ def begin_assessment(
     db.session.add(assessment)
     for indicator in in_force.indicators:
         db.session.add(AssessmentScore(assessment=assessment, indicator=indicator, created_at=now))
-    save_copies(assessment, copies, actor=actor, now=now)
+    save_copies(assessment, copies, now=now)
     if earlier:
         hand_on(earlier, assessment)
     audit.record(AssessmentAction.BEGUN, assessment, actor=actor, now=now)

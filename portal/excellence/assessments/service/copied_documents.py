@@ -15,7 +15,7 @@ from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.service.preparation import MOST_BYTES
 from portal.excellence.indicators.service.plans import successors
 from portal.extensions import db
-from portal.models import Actor, Assessment, AssessmentDocument
+from portal.models import Assessment, AssessmentDocument
 from portal.platform import files
 from portal.platform.files import Upload
 
@@ -68,14 +68,13 @@ def copy_earlier_documents(*, now: datetime) -> Sequence[CopiedDocument]:
     ]
 
 
-def save_copies(
-    assessment: Assessment, copies: Sequence[CopiedDocument], *, actor: Actor, now: datetime
-) -> None:
+def save_copies(assessment: Assessment, copies: Sequence[CopiedDocument], *, now: datetime) -> None:
     """Put copies of filed documents into the evidence."""
     owner = AssessmentDocument.__tablename__
     for copy in copies:
         key = uuid7()
-        stored = files.store_upload(copy.upload, owner_type=owner, owner_id=key, actor=actor)
+        # Nobody's upload, or it would be in the copy of the data of whoever pressed the button.
+        stored = files.store_upload(copy.upload, owner_type=owner, owner_id=key, actor=None)
         document = AssessmentDocument(
             id=key, assessment=assessment, indicator_id=copy.indicator_id, title=copy.title,
             file=stored, created_at=now,

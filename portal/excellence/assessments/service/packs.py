@@ -47,7 +47,7 @@ def freeze_pack(
     with db.session.no_autoflush:  # constraints hold only once all is set
         ASSESSMENT.make("freeze", assessment, actor=actor, now=now)
         assessment.frozen_at = now
-    save_copies(assessment, copies, actor=actor, now=now)
+    save_copies(assessment, copies, now=now)
     if values:
         readings.save_reading(*values)
     db.session.flush()

@@ -1,6 +1,7 @@
 """What is filed for an indicator is copied into the evidence when that is frozen."""
 
 from io import BytesIO
+from zipfile import ZipFile
 
 import pytest
 from sqlalchemy import select
@@ -11,6 +12,7 @@ from portal.models import (
     Assessment,
     AssessmentPack,
     EvidenceDocument,
+    PersonalExport,
     StoredFile,
 )
 from portal.platform import files
@@ -108,3 +110,17 @@ def test_a_moved_document_gets_its_number_back_for_the_assessment_under_way(
     browser.fill("label.document", {"code": "1.3"}, id=document.id)
     browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
     assert document.title in browser.get("assessments.pack_question", id=ready.id, position=3).text
+
+
+def test_who_froze_the_evidence_gets_only_their_own_uploads_in_the_copy_of_their_data(
+    app, browser, session, ready, office, indicators
+):
+    filed(app, office, indicators[2].code)
+    browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
+    browser.send("members.ask_for_copy")
+    work_off(app)
+    session.rollback()
+    browser.get("files.show", id=session.scalars(select(PersonalExport.file_id)).one())
+    names = ZipFile(BytesIO(browser.response.data)).namelist()
+    enclosed = [name.partition("-")[2] for name in names if name.startswith("files/")]
+    assert enclosed == ["vedtekter.pdf"]
