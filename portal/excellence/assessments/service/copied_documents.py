@@ -15,7 +15,7 @@ from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.service.preparation import MOST_BYTES
 from portal.excellence.indicators.service.plans import successors
 from portal.extensions import db
-from portal.models import Assessment, AssessmentDocument
+from portal.models import Assessment, AssessmentDocument, StoredFile
 from portal.platform import files
 from portal.platform.files import Upload
 
@@ -23,6 +23,7 @@ TOO_LARGE = N_(
     "The documents have %(size)s megabytes together, and may have 100. The largest is “%(title)s”:"
     " take it away, or replace it with a smaller file."
 )
+LOST = N_("The file of “%(title)s” is lost. Take the document away, and add it again.")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -44,12 +45,24 @@ def copy_filed_documents(assessment: Assessment) -> Sequence[CopiedDocument]:
         own = [(row.file.size, row.title) for row in queries.documents(assessment)]
         _size, largest = max(own + [(file.size, row.title) for row, file in enclosed])
         raise Refused(Sentence(TOO_LARGE, {"size": ceil(size / 2**20), "title": largest}))
+    for document in queries.documents(assessment):
+        require_stored(document.file, document.title)
+    for row, file in enclosed:
+        require_stored(file, row.title)
     return [
         CopiedDocument(
             indicator_id=by_code[row.code], title=row.title, upload=files.copy_file(file)
         )
         for row, file in enclosed
     ]
+
+
+def require_stored(file: StoredFile, title: str) -> None:
+    """Refuse a document that the store has lost: no archive could be made of the evidence."""
+    try:
+        files.read(file)
+    except FileNotFoundError as gone:
+        raise Refused(Sentence(LOST, {"title": title})) from gone
 
 
 def copy_earlier_documents(*, now: datetime) -> Sequence[CopiedDocument]:

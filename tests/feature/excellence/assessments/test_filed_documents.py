@@ -124,3 +124,24 @@ def test_who_froze_the_evidence_gets_only_their_own_uploads_in_the_copy_of_their
     names = ZipFile(BytesIO(browser.response.data)).namelist()
     enclosed = [name.partition("-")[2] for name in names if name.startswith("files/")]
     assert enclosed == ["vedtekter.pdf"]
+
+
+def lose(app, session, name):
+    """Take the bytes of a file out of the store, as after a restore that lacked them."""
+    session.rollback()
+    key = session.scalars(select(StoredFile.key).filter_by(name=name)).one()
+    with app.app_context():
+        files.remove_bytes(key)
+
+
+@pytest.mark.parametrize(
+    ("name", "title"), [("plan.pdf", "Action plan"), ("vedtekter.pdf", "Vedtekter på norsk")]
+)
+def test_freezing_names_a_document_that_the_store_has_lost(
+    app, browser, session, ready, office, indicators, name, title
+):
+    filed(app, office, indicators[2].code)
+    lose(app, session, name)
+    page = browser.press("assessments.freeze", "Freeze the evidence", id=ready.id, expect=409)
+    assert f"The file of “{title}” is lost." in page.text
+    assert ready.frozen_at is None
