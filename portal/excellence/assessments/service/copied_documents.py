@@ -1,6 +1,7 @@
 """Copies of documents that go into the evidence: what they are copied from may change or go."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from math import ceil
@@ -74,11 +75,13 @@ def copy_earlier_documents(*, now: datetime) -> Sequence[CopiedDocument]:
     if earlier is None or in_force is None or queries.under_way():
         return ()
     goes_on = successors(earlier.indicator_set, in_force)
-    return [
-        CopiedDocument(indicator_id=later.id, title=row.title, upload=files.copy_file(row.file))
-        for row in queries.documents(earlier)
-        if row.created_at != earlier.frozen_at and (later := goes_on.get(row.indicator_id))
-    ]
+    copies = []
+    for row in queries.documents(earlier):
+        if row.created_at != earlier.frozen_at and (later := goes_on.get(row.indicator_id)):
+            with suppress(FileNotFoundError):  # nobody can take a lost one out of what was given up
+                upload = files.copy_file(row.file)
+                copies.append(CopiedDocument(indicator_id=later.id, title=row.title, upload=upload))
+    return copies
 
 
 def save_copies(assessment: Assessment, copies: Sequence[CopiedDocument], *, now: datetime) -> None:

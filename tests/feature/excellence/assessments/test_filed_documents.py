@@ -145,3 +145,16 @@ def test_freezing_names_a_document_that_the_store_has_lost(
     page = browser.press("assessments.freeze", "Freeze the evidence", id=ready.id, expect=409)
     assert f"The file of “{title}” is lost." in page.text
     assert ready.frozen_at is None
+
+
+def test_a_lost_document_of_what_was_given_up_keeps_nobody_from_beginning_anew(
+    app, browser, session, ready
+):
+    sent = {"title": "Budget", "file": (BytesIO(PDF), "budget.pdf")}
+    browser.send("assessments.add_document", sent, id=ready.id, position=2)
+    lose(app, session, "vedtekter.pdf")
+    browser.send("assessments.give_up", {"reason": "The experts cannot come"}, id=ready.id)
+    browser.press("assessments.index", "Begin to get ready")
+    newer = session.scalars(select(Assessment).where(Assessment.id != ready.id)).one()
+    page = browser.get("assessments.question", id=newer.id, position=2)
+    assert [link.text for link in page.select("main a[href^='/files/']")] == ["Budget"]
