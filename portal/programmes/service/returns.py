@@ -29,6 +29,7 @@ from portal.programmes.service import mentorings, milestones, support
 from portal.programmes.service.cohort_endings import reinstate_milestone, reinstate_participation
 from portal.programmes.service.cohort_sessions import calendars_follow
 from portal.programmes.service.cohorts import end_waits
+from portal.programmes.service.copies import take_files_back
 from portal.programmes.workflow import APPLICATION
 
 NOT_GONE = Sentence(N_("This company has not left the cohort."))
@@ -91,6 +92,7 @@ def accept_again(application: Application, *, actor: Actor, now: datetime) -> No
     if is_whole and not live_application(application.call, application.organisation_id):
         step = APPLICATION.make("accept_again", application, actor=PORTAL, now=now)
         application.closed_reason = ""
+        take_files_back(application)
         about = AuditContext(organisation_id=application.organisation_id, step=step)
         action = ApplicationAction.ACCEPTED_AGAIN
         audit.record(action, application, actor=actor, now=now, about=about)

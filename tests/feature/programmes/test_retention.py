@@ -314,3 +314,25 @@ def test_files_that_a_second_application_does_without_go_with_the_first(
     session.rollback()
     assert session.scalars(select(StoredFile.name)).all() == ["better.pdf"]
     browser.open("GET", link["href"], expect=404)
+
+
+def test_an_application_that_stands_again_keeps_files_that_a_second_had(
+    app, browser, session, make, team, draft
+):
+    send_file(browser, draft, pdf(), "plan.pdf", answer_short="Subtitles")
+    browser.fill("programmes.send", {"confirm": "y"}, id=draft.id)
+    draft.state, draft.call.cohort.held = ApplicationState.ACCEPTED, 1
+    place = make.Participation(
+        cohort=draft.call.cohort, organisation=draft.organisation, application=draft
+    )
+    browser.fill("programmes.withdraw", id=draft.id)
+    browser.press("programmes.application", "Begin again", id=draft.id)
+    second = session.scalars(select(Application).filter_by(state="draft")).one()
+    browser.fill("programmes.withdraw", id=second.id)
+    browser.sign_in(team)
+    browser.fill("programmes.readmit", {"reason": "By mistake."}, id=place.id)
+    end(session, second, ApplicationState.WITHDRAWN)
+    assert clear(app) == 1
+    session.rollback()
+    assert draft.state is ApplicationState.ACCEPTED
+    assert session.scalars(select(StoredFile.name)).all() == ["plan.pdf"]
