@@ -195,7 +195,8 @@ def renew_membership(
     if membership.ends_on and to_on > membership.ends_on:
         raise Mistake("to_on", AFTER_END)
     if has_lost_number(periods, from_on):
-        raise Mistake("from_on", TOO_LATE)
+        is_lost = has_lost_number(periods, cluster.today(now=now))
+        raise Mistake("from_on", TOO_LATE if is_lost else NUMBER_AT_STAKE)
     back = memberships.comes_back(periods, from_on, grace=grace)
     action = MemberAction.MEMBERSHIP_REINSTATED if back else MemberAction.MEMBERSHIP_RENEWED
     row = add_period(membership, tier, (from_on, to_on))

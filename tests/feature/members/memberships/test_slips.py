@@ -89,3 +89,9 @@ def test_a_period_that_is_taken_back_leaves_the_price_of_the_others_in_the_run(
     work()
     office.press("members.membership", "Take the last period back", slug=slug)
     assert set(session.scalars(select(RenewalLine.price_ore))) == {None, 130_000_00}
+
+
+def test_a_renewal_in_a_mistyped_year_does_not_call_the_membership_lapsed(office, member, silver):
+    slip = {"tier": str(silver.id), "from_on": "2037-01-01", "to_on": "2038-01-01"}
+    page = office.fill("members.renew", slip, slug=member(YEAR).organisation.slug, expect=422)
+    assert "By then it has lost its member number. Choose an earlier day" in page.text
