@@ -52,8 +52,9 @@ WITH_REASONS = ("events", "factor_removals", "merges")
 SENT_OR_REFUSED = or_(OutgoingMail.state == MailState.SENT, OutgoingMail.refused_at.is_not(None))
 
 ALONE = Sentence(
-    N_("They are the last administrator of %(names)s. A successor has to be named first.")
-)
+    N_("They are the last administrator of %(names)s. Let them name a successor first. If there is"
+       " nobody to name, press “End the role” among the organisation’s people.")
+)  # fmt: skip
 WORKS_HERE = Sentence(N_("They work for the cluster. Their roles have to end first."))
 NOT_ASKED = Sentence(N_("Nobody asked for this to be erased."))
 GONE = Sentence(N_("This was erased already."))

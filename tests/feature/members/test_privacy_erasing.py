@@ -291,7 +291,8 @@ def test_the_preview_says_what_goes_and_why(app, browser, session, somebody, two
 def test_the_last_administrator_names_a_successor_first(
     app, browser, another_browser, session, somebody, two_of_us, make
 ):
-    make.Affiliation(person=somebody, organisation=make.Organisation(display_name="Alone AS"))
+    alone = make.Organisation(display_name="Alone AS")
+    role = make.Affiliation(person=somebody, organisation=alone)
     ask(app, session, somebody)
     first, second = two_of_us
     browser.sign_in(first)
@@ -300,7 +301,11 @@ def test_the_last_administrator_names_a_successor_first(
     another_browser.sign_in(second)
     page = another_browser.get("members.erase_person", id=id)
     assert "last administrator of Alone AS" in page.text
+    assert "nobody to name, press “End the role”" in page.text
     another_browser.send("members.erase_person", {"sure": "y"}, id=id, expect=409)
+    another_browser.fill("members.end_affiliation", slug=alone.slug, id=role.id)
+    another_browser.fill("members.erase_person", {"sure": "y"}, id=id)
+    assert somebody.pseudonymised_at is not None
 
 
 def test_staff_are_not_erased_while_they_work_here(
