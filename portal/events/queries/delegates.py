@@ -41,6 +41,8 @@ from portal.platform.personal_data import ERASED
 
 #: How many delegates fit in one file, are written to at once, and are counted.
 MOST_IN_FILE, MOST_CHOSEN, MOST_COUNTED = 5000, 200, 1000
+#: More people than one organisation sends to an event.
+MOST_OWN = 500
 Last = aliased(Delegate)
 SORTS = {
     "name": Delegate.name_key,
@@ -346,13 +348,13 @@ def chosen_delegates(event: Event, ids: Sequence[UUID], *, actor: Actor) -> Sequ
 
 
 def own_delegates(event: Event, *, actor: Actor) -> Sequence[Delegate]:
-    """Return whom this person is or binds among those who go to an event, the first dozen."""
+    """Return whom this person is or binds among those who go to an event, by name."""
     query = Delegate.visible_to(actor).where(
         Delegate.event_id == event.id,
         Delegate.state.in_(ACTIVE_STATES),
         Delegate.organisation_id.in_(actor.represented_ids) | (Delegate.person_id == actor.id),
     )
-    return db.session.scalars(query.order_by(Delegate.name_key, Delegate.id).limit(12)).all()
+    return db.session.scalars(query.order_by(Delegate.name_key, Delegate.id).limit(MOST_OWN)).all()
 
 
 def owners_of(addresses: Collection[str], *, lock: bool = False) -> Mapping[str, Person]:

@@ -4,6 +4,8 @@ from datetime import UTC, datetime
 
 import pytest
 
+from tests.factories.events import delegate, ticket
+
 NOW = datetime(2027, 6, 1, 9, tzinfo=UTC)
 
 
@@ -245,3 +247,13 @@ def test_what_is_cancelled_is_listed_until_it_would_have_ended(browser, ibc, at)
 def test_an_event_under_way_says_so_once(browser, make):
     make.Event(starts_at=NOW, registration_closes_at=NOW)
     assert browser.get("events.index").main.text.lower().count("on now") == 1
+
+
+def test_an_event_names_all_of_ones_people_also_beyond_a_dozen(browser, make, ibc):
+    firm, kind = make.Organisation(), ticket(ibc, 20)
+    for number in range(13):
+        delegate(kind, organisation=firm, name=f"Guest {number:02}")
+    browser.sign_in(make.colleague(firm, "representative"))
+    page = browser.get("events.event", slug=ibc.slug)
+    assert len(page.select("main a[href*='/delegates/']")) == 13
+    assert [each.text for each in page.select("main details.more a")] == ["Guest 12"]
