@@ -33,6 +33,8 @@ from portal.platform.paging import Order, PageOfRows
 
 #: A page shows no more bodies, seats or requests than that.
 MOST = 200
+#: So many seats are shown to whoever asks for all: only there can a seat be left or ended.
+ALL = 5_000
 #: In which order a page names who sits in a body.
 RANK = {role: place for place, role in enumerate(SeatRole)}
 KINDS = {kind: place for place, kind in enumerate(BodyKind)}
@@ -68,10 +70,12 @@ def body(slug: str, *, actor: Actor | None) -> Body:
     return require_found(db.session.scalar(Body.visible_to(actor).where(Body.slug == slug)))
 
 
-def seats_of(body: Body, *, actor: Actor | None, now: datetime) -> Sequence[SeatShown]:
+def seats_of(
+    body: Body, *, actor: Actor | None, now: datetime, most: int = MOST
+) -> Sequence[SeatShown]:
     """Return who sits in a body, or will, or left a seat behind, as far as a visitor may know.
 
-    Who leads it comes first. Of more than `MOST` the others are left out.
+    Who leads it comes first. Of more than `most` the others are left out.
     """
     counts = and_(*seat_counts(now=now)).label("counts")
     query = (
@@ -84,7 +88,7 @@ def seats_of(body: Body, *, actor: Actor | None, now: datetime) -> Sequence[Seat
         .outerjoin(Deputised, Deputised.id == DeputisedSeat.person_id)
         .where(BodySeat.body_id == body.id, or_(not_over(now=now), BodySeat.awaits_successor))
         .order_by(case(RANK, value=BodySeat.role), Person.name_key, BodySeat.id)
-        .limit(MOST)
+        .limit(most)
     )
     return [SeatShown(*row) for row in db.session.execute(query)]
 

@@ -44,7 +44,9 @@ def bodies() -> ResponseReturnValue:
 def body(body: Body) -> ResponseReturnValue:
     """Show what a body is for, who sits in it, and what can be done there."""
     actor, now = find_actor_if_known(), request_time()
-    all_seats = queries.seats_of(body, actor=actor, now=now)
+    most = queries.ALL if request.args.get("seats") == "all" else queries.MOST
+    found = queries.seats_of(body, actor=actor, now=now, most=most + 1)
+    all_seats = found[:most]
     seats = [each for each in all_seats if not each.seat.awaits_successor]
     return render_template(
         "governance/bodies/body.html",
@@ -52,7 +54,8 @@ def body(body: Body) -> ResponseReturnValue:
         seats=seats,
         sits=actor is not None and any(each.seat.person_id == actor.id for each in seats),
         waiting=[each for each in all_seats if each.seat.awaits_successor],
-        most=queries.MOST,
+        most=most,
+        more_seats=len(found) > most,
         panels=of_body(body, actor=actor, now=now),
         **rights(body, actor=actor),
     )

@@ -2,6 +2,7 @@
 
 from sqlalchemy import select
 
+from portal.governance.bodies.queries import bodies as queries
 from portal.models import (
     Affiliation,
     BodyJoining,
@@ -221,3 +222,18 @@ def test_who_leaves_the_company_hears_that_their_request_has_lapsed(browser, ses
     letter = session.scalars(select(OutgoingMail).where(about)).one()
     assert (request.state, letter.recipient) == ("withdrawn", request.person.email)
     assert "your role at Nordlys ended" in " ".join(letter.text.split())
+
+
+def test_the_last_of_a_large_group_can_leave_it(browser, make, member, monkeypatch):
+    monkeypatch.setattr(queries, "MOST", 2)
+    group = make.Body(slug="export", joining=BodyJoining.OPEN, **GROUP)
+    left = {"starts_at": days(-9), "ends_at": days(-1), "awaits_successor": True}
+    make.BodySeat(body=group, person=make.Person(name="Anne Aas"), **left)
+    make.BodySeat(body=group, person=make.Person(name="Bo Berg"))
+    seat = make.BodySeat(body=group, person=member)
+    browser.sign_in(member)
+    page = browser.get("governance.body", slug="export")
+    assert "The first 2 are shown." in page.main.text
+    page = browser.open("GET", page.select_one("[aria-labelledby=people] > p a")["href"])
+    assert page.select(f"form[action*='{seat.id}']")
+    assert "are shown" not in page.main.text
