@@ -29,3 +29,11 @@ def test_the_thoughts_of_a_consultation(office, make):
         make.ConsultationAnswer(response=response, question=question, text=f"Thought {number}")
     first = office.get("governance.consultation_thoughts", id=asked.id)
     check_three_pages(office, first, texts("main .rows a"))
+
+
+def test_the_board_can_be_chosen_behind_the_groups_of_many_years(office, make):
+    for number in range(100):
+        make.Resolution(body=make.Body(slug=f"group-{number}", kind="working_group"))
+    make.Resolution(body=make.Body(slug="styret"))
+    page = office.get("governance.resolutions", body="styret")
+    assert page.select("option[value=styret][selected]")

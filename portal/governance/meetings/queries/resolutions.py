@@ -43,6 +43,8 @@ MOST_IN_FILE = 5_000
 MOST_REPLACEABLE = 2_000
 #: So many stand on the page of a body.
 MOST_OF_BODY = 5
+#: So many bodies can be chosen in the list: dissolved ones stay, and add up over the years.
+MOST_BODIES = 2_000
 #: Read by itself: SQLite would join the few that replace another by reading all, for each row.
 WITH_LATER = selectinload(Resolution.replaced_by).load_only(
     Resolution.number, Resolution.supersedes_id
@@ -128,7 +130,7 @@ def bodies_with_resolutions(*, actor: Actor | None) -> Sequence[Body]:
     """Return the bodies of which a visitor may read something."""
     readable = Resolution.visible_to(actor).with_only_columns(Resolution.body_id)
     return db.session.scalars(
-        select(Body).where(Body.id.in_(readable)).order_by(Body.slug).limit(100)
+        select(Body).where(Body.id.in_(readable)).order_by(Body.slug).limit(MOST_BODIES)
     ).all()
 
 
