@@ -31,8 +31,8 @@ from portal.models.members.addresses import is_reachable
 from portal.models.members.people import is_notified
 from portal.platform.auth.roles import represents_member, select_staff_ids
 
-#: So many people are offered to answer for something.
-MOST_PEOPLE = 500
+#: So many people are offered to answer for something: all who sit in a large cluster's groups.
+MOST_PEOPLE = 5_000
 LEADING = (SeatRole.CHAIR, SeatRole.VICE_CHAIR, SeatRole.SECRETARY)
 
 

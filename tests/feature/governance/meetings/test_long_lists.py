@@ -36,3 +36,13 @@ def test_a_meeting_says_when_more_is_to_be_done_than_it_lists(browser, make, boa
     page = browser.open("GET", page.select_one("[aria-labelledby=owed] > p a")["href"])
     assert len(page.select("main a[href*='/resolutions/0']")) == 21
     assert done.resolution.title not in page.main.text
+
+
+def test_the_last_by_name_can_be_given_a_task_where_many_sit_in_groups(browser, make, board, kari):
+    group = make.Body(kind="working_group")
+    for number in range(500):
+        make.BodySeat(body=group, person=make.Person(name=f"Anne {number}"))
+    resolution = make.Resolution(body=board)
+    browser.sign_in(kari)
+    page = browser.get("governance.entrust_resolution", id=resolution.id)
+    assert page.select(f"#owner_id option[value='{kari.id}']")
