@@ -48,7 +48,10 @@ def with_parts(
     """Make a document of each language in which a row or its parts say something."""
     for language in LANGUAGES[:2]:
         texts = [plain_text(getattr(row, f"text_{language}"))]
-        texts += [getattr(part, f"{part_field}_{language}") for part in parts]
+        for part in parts:
+            texts.append(getattr(part, f"{part_field}_{language}"))
+            if isinstance(part, StrategyAim):  # it has no page of its own to be found on
+                texts.append(plain_text(getattr(part, f"text_{language}")))
         if title := title_in(language, row, "title", paragraphs=texts):
             yield Document(
                 subject_id=row.id,

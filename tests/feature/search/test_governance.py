@@ -64,3 +64,12 @@ def test_an_aim_is_found_as_soon_as_it_is_added(browser, find, index, make):
     browser.sign_in(make.staff("membership"))
     browser.fill("governance.add_aim", {"title_en": "Quiet harbours"}, id=strategy.id)
     assert find("harbours") == {"Strategy": ["Ahead"]}
+
+
+def test_a_strategy_is_found_by_what_an_aim_says_below_its_title(browser, find, make):
+    strategy = make.Strategy(title_en="Ahead", state="draft", resolution=None)
+    browser.sign_in(make.staff("membership"))
+    aim = {"title_en": "Quiet harbours", "text_en": "Every **ferry** runs on hydrogen."}
+    browser.fill("governance.add_aim", aim, id=strategy.id)
+    assert find("hydrogen") == {"Strategy": ["Ahead"]}
+    assert "Every ferry runs on hydrogen." in browser.get("search.results", q="hydrogen").main.text
