@@ -7,7 +7,7 @@ from sqlalchemy import select
 
 from portal.core.wording import N_
 from portal.extensions import db
-from portal.models import Call, Programme
+from portal.models import Call, CallState, Programme
 from portal.search import Document, Source, register_source
 from portal.search.texts import in_both_languages
 
@@ -34,11 +34,12 @@ def call_documents(ids: Sequence[UUID]) -> Iterator[Document]:
     """Make documents of what the pages of calls tell, in both languages."""
     rows = select(
         Call.id, Call.slug, Call.title_en, Call.title_nb, Call.summary_en, Call.summary_nb,
-        Call.text_en, Call.text_nb,
+        Call.text_en, Call.text_nb, Call.state,
     )  # fmt: skip
     for row in db.session.execute(rows.where(Call.id.in_(ids))):
         address = f"/programmes/calls/{row.slug}"
-        yield from in_both_languages(row, address, title="title", texts=TEXTS)
+        ended = row.state.label if row.state is CallState.CANCELLED else ""
+        yield from in_both_languages(row, address, title="title", texts=TEXTS, ended=ended)
 
 
 PROGRAMMES = Source(

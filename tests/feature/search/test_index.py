@@ -184,3 +184,11 @@ def test_rebuilding_drops_what_is_gone_and_keeps_the_documents_of_the_rest(
     session.commit()
     app.test_cli_runner().invoke(args=["search", "rebuild"])
     assert before - set(session.scalars(select(SearchDocument.number))) == {number}
+
+
+def test_a_call_that_was_cancelled_says_so(browser, find, make):
+    call = make.Call(title_en="Lanterns", title_nb="Lykter")
+    browser.sign_in(make.staff("programmes"))
+    browser.fill("programmes.cancel_call", {"reason": "The funding fell away."}, id=call.id)
+    assert find("lanterns") == {"Calls": ["Lanterns (Cancelled)"]}
+    assert find("lykter") == {"Calls": ["Lykter (Avlyst)"]}
