@@ -39,7 +39,7 @@ def organisation_documents(ids: Sequence[UUID]) -> Iterator[Document]:
             title=row.display_name,
             text=organisation_text(row),
             address=f"/members/{row.slug}",
-            for_staff=(row.number or "", row.website),
+            for_staff=(row.number or "", row.website, row.legal_name),
             translated={each: organisation_facts(row, each) for each in others},
         )
 

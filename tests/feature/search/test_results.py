@@ -71,6 +71,13 @@ def test_a_company_is_found_by_its_website_and_by_staff_by_its_number(
     assert find("shy.example") == sorlys
 
 
+def test_staff_find_a_company_by_its_legal_name(browser, find, index, make, make_listed):
+    make_listed(display_name="Nordlys", legal_name="Bjørnstad Kringkasting AS")
+    index()
+    browser.sign_in(make.staff("events"))
+    assert find("Bjørnstad Kringkasting") == {"Organisations": ["Nordlys"]}
+
+
 def test_letters_with_and_without_a_ring_are_two(find, index, make_listed):
     make_listed(display_name="Ålesund Film")
     make_listed(display_name="Alesund Film")
