@@ -3,7 +3,7 @@
 from typing import Any
 
 from portal.models import AssessmentState
-from portal.platform import tokens
+from portal.platform import files, tokens
 from tests import factories
 from tests.architecture.sample_data.people import token_of
 
@@ -24,11 +24,13 @@ def make(everybody: dict[str, Any]) -> dict[str, Any]:
         certificate_to=factories.days(300).date(),
     )  # fmt: skip
     factories.AssessmentScore(assessment=won, indicator=asked, final_points=4)
+    document = factories.AssessmentDocument(**about)
+    files.store().put(document.file.key, b"%PDF")
     return make_frozen(everybody, asked) | {
         "won_assessment": won,
         "assessment": preparing,
         "assessment_score": factories.AssessmentScore(**about),
-        "assessment_document": factories.AssessmentDocument(**about),
+        "assessment_document": document,
         "assessment_task": factories.AssessmentTask(**about, owner=everybody["programmes"]),
     }
 

@@ -130,4 +130,5 @@ def documents(firms: Firms) -> Iterator[tuple[str, Document]]:
         yield "organisation", Document(
             subject_id=id, language="en", title=name_of(n), text=f"{sentence(n, 3)} {facts}",
             address=f"/members/company-{n:06}", translated={"nb": norwegian},
+            for_staff=(f"{name_of(n)} AS",),
         )  # fmt: skip
