@@ -3,14 +3,14 @@
 from collections.abc import Iterator, Sequence
 from uuid import UUID
 
-from sqlalchemy import Select, and_, or_, select
-from sqlalchemy.orm import selectinload
+from sqlalchemy import ScalarSelect, Select, and_, func, or_, select
+from sqlalchemy.orm import aliased, selectinload
 
 from portal.core.wording import N_
 from portal.extensions import db
 from portal.members.accounts import policy
 from portal.members.accounts.rules.display import host_of
-from portal.models import Actor, Affiliation, Organisation, Person
+from portal.models import Actor, Affiliation, EmailAddress, Organisation, Person
 from portal.models.members.membership import shown_to_all
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import counting_days
@@ -29,9 +29,9 @@ def init_app() -> None:
 
 def organisation_documents(ids: Sequence[UUID]) -> Iterator[Document]:
     """Make documents of what the pages of organisations tell."""
-    rows = select(Organisation).where(Organisation.id.in_(ids))
+    rows = select(Organisation, merged_names()).where(Organisation.id.in_(ids))
     rows = rows.options(selectinload(Organisation.tags), selectinload(Organisation.services))
-    for row in db.session.scalars(rows):
+    for row, former_names in db.session.execute(rows):
         others = [each for each in LANGUAGES[:2] if each != row.language]
         yield Document(
             subject_id=row.id,
@@ -39,9 +39,17 @@ def organisation_documents(ids: Sequence[UUID]) -> Iterator[Document]:
             title=row.display_name,
             text=organisation_text(row),
             address=f"/members/{row.slug}",
-            for_staff=(row.number or "", row.website, row.legal_name),
+            for_staff=(row.number or "", row.website, row.legal_name, former_names or ""),
             translated={each: organisation_facts(row, each) for each in others},
         )
+
+
+def merged_names() -> ScalarSelect[str]:
+    """Return the names and numbers of all that were merged into an organisation, as one text."""
+    merged = aliased(Organisation)
+    each = merged.display_name + " " + merged.legal_name + " " + func.coalesce(merged.number, "")
+    names = func.aggregate_strings(each, " ")
+    return select(names).where(merged.merged_into_id == Organisation.id).scalar_subquery()
 
 
 def organisation_text(row: Organisation) -> str:
@@ -108,14 +116,17 @@ def visible_colleagues(actor: Actor | None) -> Select[Affiliation] | None:
 
 def person_documents(ids: Sequence[UUID]) -> Iterator[Document]:
     """Make documents of people as membership staff find them."""
-    rows = select(Person.id, Person.name, Person.email).where(Person.id.in_(ids))
-    for row in db.session.execute(rows):
+    others = select(func.aggregate_strings(EmailAddress.address, " "))
+    others = others.where(EmailAddress.person_id == Person.id, ~EmailAddress.is_primary)
+    rows = select(Person.id, Person.name, Person.email, others.label("other_addresses"))
+    for row in db.session.execute(rows.where(Person.id.in_(ids))):
         yield Document(
             subject_id=row.id,
             language=OF_NAMES,
             title=row.name,
             text=row.email,
             address=f"/admin/people/{row.id}",
+            for_staff=(row.other_addresses or "",),
         )
 
 
@@ -133,6 +144,7 @@ ORGANISATIONS = Source(
     model=Organisation,
     documents=organisation_documents,
     visible=visible_organisations,
+    follows={Organisation: "merged_into_id"},
     address=organisation_address,
     named=True,
 )
@@ -156,6 +168,7 @@ PERSONS = Source(
     model=Person,
     documents=person_documents,
     visible=visible_people,
+    follows={EmailAddress: "person_id"},
     languages=(OF_NAMES,),
     named=True,
 )

@@ -6,11 +6,13 @@ import pytest
 from sqlalchemy import delete, func, select, text
 from sqlalchemy.exc import IntegrityError
 
+from portal.core import clock
 from portal.extensions import db
-from portal.models import Affiliation, Organisation, Page, Person, SearchDocument
+from portal.models import Affiliation, EmailAddress, Organisation, Page, Person, SearchDocument
 from portal.platform import jobs
 from portal.platform.database import transaction
 from portal.search.index import is_missing
+from tests.feature.governance.merges import BOUGHT, BUYER, merge_organisations
 
 pytestmark = pytest.mark.both_databases
 
@@ -192,3 +194,31 @@ def test_a_call_that_was_cancelled_says_so(browser, find, make):
     browser.fill("programmes.cancel_call", {"reason": "The funding fell away."}, id=call.id)
     assert find("lanterns") == {"Calls": ["Lanterns (Cancelled)"]}
     assert find("lykter") == {"Calls": ["Lykter (Avlyst)"]}
+
+
+def test_staff_find_the_buyer_by_the_name_and_number_of_a_company_that_was_merged(
+    app, browser, find, index, make, make_listed, session
+):
+    buyer = make_listed(**BUYER)
+    bought = make.Organisation(**BOUGHT | {"legal_name": "Lykteverket AS"})
+    index()
+    merge_organisations(app, session, make, buyer, bought)
+    assert find("bought") == {}
+    browser.sign_in(make.staff("events"))
+    for typed in ("bought", "Lykteverket AS", BOUGHT["number"]):
+        assert find(typed) == {"Organisations": ["Buyer"]}
+
+
+def test_the_office_finds_somebody_by_a_second_address_until_it_is_removed(
+    app, browser, another_browser, find, index, make
+):
+    kari = make.Person(name="Kari Nes", email="kari@example.org")
+    second = {"address": "post@lykta.example", "domain": "lykta.example", "person_id": kari.id}
+    browser.sign_in(make.staff("membership"))
+    index()
+    with app.app_context(), transaction():
+        db.session.add(EmailAddress(**second, verified_at=clock.now()))
+    assert find("post@lykta.example") == {"People": ["Kari Nes"]}
+    another_browser.sign_in(kari)
+    another_browser.press("members.addresses", "Remove")
+    assert find("post@lykta.example") == {}
