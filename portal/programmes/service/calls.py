@@ -56,7 +56,8 @@ STAGE_FIRST = N_(
 COHORT_OVER = Sentence(N_("This cohort is over. Plan another one for new companies."))
 ANSWERED = Sentence(
     N_("Somebody has begun to apply or has more time to do so, so this call stays public. You can"
-       " still edit its text, begin a new version of its questions, or cancel it.")
+       " still edit its text, begin a new version of its questions, or cancel it if nobody has"
+       " got a place through it.")
 )  # fmt: skip
 NO_LIMIT = Sentence(N_("Write the lowest or the highest number that is fine."))
 BELOW_LOWEST = Sentence(N_("Write a number that is not below the lowest."))

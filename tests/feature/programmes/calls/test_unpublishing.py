@@ -94,3 +94,10 @@ def test_a_second_click_is_refused(browser, session, call):
     browser.press(*PRESS, id=call.id)
     browser.send("programmes.unpublish_call", id=call.id, expect=409)
     assert deeds(session) == ["call.published", "call.unpublished"]
+
+
+def test_the_hint_does_not_promise_that_a_call_with_a_place_can_be_cancelled(browser, make, call):
+    make.Application(call=call, sent=True, state="accepted")
+    assert "so it cannot be cancelled" in browser.get("programmes.cancel_call", id=call.id).text
+    hint = browser.get("programmes.manage_call", id=call.id).main.text
+    assert "or cancel it if nobody has got a place through it." in hint
