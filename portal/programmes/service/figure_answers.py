@@ -32,7 +32,13 @@ from portal.programmes.queries.figure_sheets import next_amount
 from portal.programmes.queries.owed_figures import is_owed
 from portal.programmes.queries.portfolio import waits_for
 from portal.programmes.queries.portfolio_scope import is_in_scope
-from portal.programmes.rules.figure_times import OVER, SILENT_AFTER, STILL_ASKED, nobody_to_ask
+from portal.programmes.rules.figure_times import (
+    OVER,
+    SILENT_AFTER,
+    STILL_ASKED,
+    nobody_to_ask,
+    why_not_asked,
+)
 from portal.programmes.service.figure_requests import (
     add_figures_of_end,
     ask_again,
@@ -93,6 +99,8 @@ def answer_request(request: FigureRequest, submission: SubmittedAnswer, *, now: 
     lock(request)
     if is_repeated(request, submission) and request.state is FigureRequestState.ANSWERED:
         return
+    if request.state is FigureRequestState.WAIVED and (reason := why_not_asked(request)):
+        raise Refused(reason)  # before the version, whose clash would ask to send them once more
     theirs = {**current_values(request), "reply": request.reply}
     require_version(request, submission.version, theirs=theirs)
     if wipes_start(request, submission):

@@ -1,6 +1,7 @@
 """What people are told when figures came in, or are asked no more, while their page was open."""
 
 from portal.core import clock
+from tests.support.browser import data_to_submit
 from tests.support.open_forms import OpenForm
 
 
@@ -21,4 +22,15 @@ def test_the_link_to_figures_that_were_waived_is_not_sent_again(browser, team, f
     browser.sign_in(team)
     browser.fill("programmes.waive_figures", {"reason": "Too early."}, id=figure_request.id)
     page = browser.send("programmes.send_figures_letter", id=figure_request.id, expect=409)
+    assert "These figures are not needed any more." in page.text
+
+
+def test_figures_that_were_waived_meanwhile_are_not_said_to_be_in(
+    browser, another_browser, team, figure_request, link
+):
+    opened = data_to_submit(browser.get("figures.answer", token=link).select_one("main form"))
+    another_browser.sign_in(team)
+    another_browser.fill("programmes.waive_figures", {"reason": "Too early."}, id=figure_request.id)
+    typed = opened | {"figure_employees": "3"}
+    page = browser.send("figures.answer", typed, token=link, expect=409)
     assert "These figures are not needed any more." in page.text
