@@ -76,8 +76,9 @@ class OpenParts:
 
     @property
     def organisation_ids(self) -> Collection[UUID]:
-        """Whose companies take part, have an offer, or wait for one."""
-        return {row.organisation_id for row in (*self.companies, *self.promised)}
+        """Whose companies take part, have an offer or wait for one; the reader's, if it applies."""
+        applying = {call.own_applicant_id for call in self.calls if call.own_applicant_id}
+        return {row.organisation_id for row in (*self.companies, *self.promised)} | applying
 
     @property
     def has_applicants(self) -> bool:
@@ -109,17 +110,17 @@ class CohortEnding:
 def cohort_ending(id: UUID, move: str, *, actor: Actor) -> CohortEnding:
     """Return a cohort with what is open in it. Raises Missing when there is none."""
     cohort = programmes.cohort(id, actor=actor)
-    return CohortEnding(cohort, move, open_parts(cohort))
+    return CohortEnding(cohort, move, open_parts(cohort, own_ids=actor.own_ids))
 
 
-def open_parts(cohort: Cohort) -> OpenParts:
-    """Return what is open in a cohort: four statements."""
+def open_parts(cohort: Cohort, *, own_ids: Collection[UUID] = ()) -> OpenParts:
+    """Return what is open in a cohort: four statements. `own_ids` are the reader's companies."""
     now = request_time()
     sessions = open_sessions(cohort, now=now)
     return OpenParts(
         companies(cohort),
         promised_applications(cohort),
-        open_calls(cohort),
+        open_calls(cohort, own_ids=own_ids),
         sessions=[session for session in sessions if session.starts_at > now],
         unticked=[session for session in sessions if session.starts_at <= now],
     )
@@ -194,16 +195,19 @@ def promised_applications(cohort: Cohort) -> Sequence[ResultRow]:
     return db.session.execute(statement).all()
 
 
-def open_calls(cohort: Cohort) -> Sequence[ResultRow]:
+def open_calls(cohort: Cohort, *, own_ids: Collection[UUID] = ()) -> Sequence[ResultRow]:
     """Return the calls that are not over, and whether applications to each have no answer.
 
     A decided call has such an application again when its offer was taken back.
     """
-    undecided = exists().where(Application.call_id == Call.id, Application.state.in_(UNDECIDED))
+    is_undecided = and_(Application.call_id == Call.id, Application.state.in_(UNDECIDED))
+    undecided = exists().where(is_undecided)
+    applicant_id = Application.organisation_id
+    own = select(applicant_id).where(is_undecided, applicant_id.in_(own_ids)).limit(1)
     statement = (
         select(
             Call.id, Call.state, Call.title_en, Call.title_nb, Call.closes_at, Call.zone,
-            undecided.label("undecided"),
+            undecided.label("undecided"), own.scalar_subquery().label("own_applicant_id"),
         )
         .where(Call.cohort_id == cohort.id, Call.state.in_(GOING_ON) | undecided)
         .order_by(Call.closes_at, Call.id)

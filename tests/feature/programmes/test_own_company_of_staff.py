@@ -44,3 +44,21 @@ def test_the_waiting_list_has_no_links_for_it(browser, make, team, colleague, ow
         browser.sign_in(reader)
         page = browser.get("programmes.cohort", id=cohort.id)
         assert len(page.select("[aria-labelledby=waiting] a")) == links
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(
+    ("state", "is_open"),
+    [("draft", True), ("submitted", True), ("in_review", True), ("withdrawn", False)],
+)
+def test_its_open_application_is_named_before_the_form_that_ends_a_cohort(
+    browser, make, team, colleague, own, state, is_open
+):
+    cohort = make.Cohort(manager=team, state=CohortState.RUNNING, starts_on=days(-9).date())
+    call = make.Call(cohort=cohort, closed=True)
+    make.Application(call=call, organisation=own, sent=state != "draft", state=state)
+    for reader, is_refused in ((team, is_open), (colleague, False)):
+        browser.sign_in(reader)
+        page = browser.get("programmes.end_cohort", id=cohort.id, move="complete")
+        assert ("Somebody else on the team decides." in page.text) is is_refused
+        assert bool(page.select("main form")) is not is_refused
