@@ -7,7 +7,7 @@ from datetime import date
 from typing import NamedTuple
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, case, exists, func, select
+from sqlalchemy import ColumnElement, case, exists, func, or_, select
 
 from portal.core.errors import Refused
 from portal.core.wording import N_, Bilingual, Sentence
@@ -38,6 +38,7 @@ from portal.programmes.queries.portfolio_scope import (
     valid_hundredths,
     valid_or_null,
 )
+from portal.programmes.rules.figure_times import OVER
 from portal.programmes.rules.portfolio import (
     FigureAnswer,
     FigureChange,
@@ -190,12 +191,26 @@ def unread_answers(scope: Scope, *, most: int, actor: Actor) -> Sequence[ResultR
     return db.session.execute(with_times.limit(most)).all()
 
 
+def newest_known_id() -> ColumnElement[UUID]:
+    """Return, among the selected requests of a company, the newest of which anything is known."""
+    is_known = or_(
+        FigureRequest.answered_at.is_not(None),
+        FigureRequest.fate.in_(OVER),
+        FigureRequest.values.any(),
+    )
+    order = case((is_known, 0), else_=1), FigureRequest.as_of.desc(), FigureRequest.id.desc()
+    first = func.first_value(FigureRequest.id, type_=FigureRequest.id.type)
+    return first.over(partition_by=FigureRequest.organisation_id, order_by=order)
+
+
 def requests_at(scope: Scope, time: ReportingTime, *, actor: Actor) -> Sequence[ResultRow]:
     """Return the requests of a time, those without an answer first, then by name.
 
-    Of a company that was in several cohorts the newest counts.
+    Of a company that was in several cohorts the newest is listed. `counted_id` is the one that
+    counts in the sums.
     """
-    statement = select_requests(actor=actor).where(
+    requests = select_requests(actor=actor).add_columns(newest_known_id().label("counted_id"))
+    statement = requests.where(
         is_of_participant(scope),
         FigureRequest.moment == time.moment,
         FigureRequest.months == time.months,
@@ -212,7 +227,7 @@ def totals(
         select(Figure.key, valid_hundredths(FigureRequest), FigureRequest.fate)
         .select_from(FigureRequest)
         .join(FigureRequest.figures)
-        .where(FigureRequest.id.in_([row.id for row in requests]))
+        .where(FigureRequest.id.in_([row.counted_id for row in requests]))
     )
     answers = defaultdict(list)
     for key, hundredths, state in db.session.execute(statement):

@@ -269,6 +269,27 @@ def test_a_company_that_was_in_two_cohorts_of_a_programme_counts_once(
     assert cells(page, "At the end") == ["Employees", "7", "7", "1 of 1"]
 
 
+@pytest.mark.both_databases
+@pytest.mark.parametrize(
+    ("state", "fate", "jobs"),
+    [(S.OPEN, None, "5"), (S.WAIVED, None, "5"), (S.WAIVED, CompanyFate.CLOSED, "0")],
+)
+def test_an_unanswered_request_of_a_second_cohort_hides_no_answer(
+    browser, make, report_jobs, team, cohort, company, employees, state, fate, jobs
+):
+    report_jobs("", 2, 5, organisation=company)
+    again, day = make.Cohort(programme=cohort.programme), date(2027, 6, 1)
+    place = make.Participation(cohort=again, organisation=company, joined_on=date(2027, 1, 4))
+    newer = make.FigureRequest(
+        participation=place, moment=M.END, as_of=day, due_on=day, figures=[employees],
+        state=state, fate=fate,
+    )  # fmt: skip
+    browser.sign_in(team)
+    page = browser.get("programmes.programme_figures", id=cohort.programme_id, at="end-0")
+    assert cells(page, "At the end") == ["Employees", jobs, jobs, "1 of 1"]
+    assert page.select(f"a[href$='{newer.id}']")  # the list still leads to what is owed
+
+
 def test_where_nobody_answered_no_sum_is_told(browser, report_jobs, later, team, cohort):
     report_jobs("Aa", 2, None)
     later(2026, 12, 1)
