@@ -401,7 +401,8 @@ def audit_role(
 ) -> None:
     """Audit an action on somebody's role, in the history of the initiative."""
     role = audit.in_both("part", in_both(Sentence(row.role.label)))
-    about = audit.AuditContext(note=row.person.name, internal=True, details=role)
+    whose = {"person": str(row.person.id)}  # an erasure finds the line by it, whatever the name
+    about = audit.AuditContext(note=row.person.name, internal=True, details=role | whose)
     audit.record(action, row.initiative, actor=actor, now=now, about=about)
 
 

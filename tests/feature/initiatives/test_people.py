@@ -166,3 +166,18 @@ def test_the_history_does_not_name_who_was_erased(app, browser, make, session, l
         person, staff = (db.session.get_one(Person, id) for id in ids)
         wipe_identity(person, actor=actor_of(staff, now=now), now=now)
     assert name not in browser.get("initiatives.manage", slug=slug).text
+
+
+@pytest.mark.both_databases
+def test_the_history_keeps_no_earlier_name_of_who_was_erased(browser, make, lead, erase_on_request):
+    kari, ola = make.Person(name="Kari Lund"), make.Person(name="Ola Dal")
+    slug = lead.initiative.slug
+    browser.sign_in(lead.person)
+    for each in (kari, ola):
+        browser.fill("initiatives.add_person", {"email": each.email}, slug=slug)
+    browser.sign_in(kari)
+    browser.fill("members.account", {"name": "Kari Kvitnesvik"})
+    erase_on_request(kari)
+    browser.sign_in(lead.person)
+    history = browser.get("initiatives.manage", slug=slug).select_one("#timeline").text
+    assert ("Kari" in history, "Ola Dal" in history) == (False, True)
