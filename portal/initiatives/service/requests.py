@@ -24,6 +24,7 @@ from portal.models import (
     HelpMessage,
     HelpRequest,
     HelpState,
+    InitiativeState,
     Organisation,
 )
 from portal.platform import audit, mail, signals
@@ -55,6 +56,10 @@ YEAR_USED_UP = N_("There is not so much left for %(year)s, when it was agreed: o
 TOO_LATE = Sentence(
     N_("This can be put right for 30 days, as long as the company has not said how it was.")
 )
+HAS_ENDED = Sentence(
+    N_("The initiative has ended, so it has nothing more to deliver. The programme team can"
+       " let it go on first.")
+)  # fmt: skip
 NOTED_ANEW = Sentence(
     N_("What is noted below was changed since you opened this page. Read it, then answer.")
 )
@@ -351,6 +356,7 @@ def still_deliver(
     request: HelpRequest, *, corrects: datetime | None, actor: Actor, now: datetime
 ) -> None:
     """Undo a delivery that was noted by mistake: the request is agreed again."""
+    require_not_ended(request.item)
     require_free_again(request, request.agreed or 0)
     day, unused = request.delivered_on, (request.agreed or 0) - (request.delivered or 0)
     with db.session.no_autoflush:  # constraints hold only once all is set
@@ -363,6 +369,14 @@ def still_deliver(
     count_as_benefit(request, 0, day, corrects=corrects, actor=actor, now=now)
     audit_request(HelpAction.CORRECTED, request, step, actor=actor, now=now)
     notify_company(request, letters.NOT_DELIVERED, now=now)
+
+
+def require_not_ended(item: CatalogueItem) -> None:
+    """Refuse to open a request again in an initiative that could end because none was open."""
+    if item.initiative:
+        lock(item.initiative, shared=True)
+        if item.initiative.state is InitiativeState.ENDED:
+            raise Mistake("quantity", HAS_ENDED)
 
 
 def require_free_again(request: HelpRequest, quantity: int) -> None:

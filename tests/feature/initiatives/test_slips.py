@@ -174,3 +174,17 @@ def test_a_company_that_takes_an_offer_has_not_answered_its_own_request(
     browser.sign_in(expert.person, now=NOW)
     browser.get("initiatives.answer", id=asked.id, expect=302)
     assert "You have answered this already" in browser.open("GET", browser.response.location).text
+
+
+def test_nothing_is_to_be_delivered_again_while_the_initiative_has_ended(browser, make, agreed):
+    slug = agreed.item.initiative.slug
+    browser.fill("initiatives.deliver", id=agreed.id)
+    browser.sign_in(make.staff("programmes"), now=NOW)
+    browser.send("initiatives.move", slug=slug, move="end")
+    browser.fill("initiatives.correct", {"quantity": "4", "was_all": "y"}, id=agreed.id)
+    page = browser.fill("initiatives.correct", {"quantity": "0"}, id=agreed.id, expect=422)
+    assert "has ended" in page.select_one("#quantity-error").text
+    assert (agreed.state, agreed.delivered) == ("delivered", 4)
+    browser.send("initiatives.move", slug=slug, move="resume")
+    browser.fill("initiatives.correct", {"quantity": "0"}, id=agreed.id)
+    assert agreed.state == "agreed"
