@@ -250,12 +250,16 @@ def ask_representative(
     return to_representative(delegate, person, words, **more)
 
 
-def vacancy_letter(delegate: Delegate, person: Person) -> Letter:
+def vacancy_letter(delegate: Delegate, person: Person, *, erased: bool = False) -> Letter:
     """Tell somebody who binds an organisation that one of its delegates has left it.
 
-    It has no name in it: a letter that names somebody who is being erased is emptied.
+    It has no name in it: a letter that names somebody who is being erased is emptied. Who is
+    `erased` may have been its guest, and never have belonged to it.
     """
     opening = N_("Somebody who is registered for “%(event)s” has left %(organisation)s.")
+    if erased:
+        opening = N_("Somebody who is registered for “%(event)s” with %(organisation)s is not"
+                     " coming.")  # fmt: skip
     advice = N_("Withdraw the registration, and register a colleague if somebody is to come.")
     if delegate.state is DelegateState.CONFIRMED:
         advice = N_("The place stays yours. Give it to a colleague, or withdraw the registration.")
@@ -273,7 +277,7 @@ def vacant_place_offered(delegate: Delegate, person: Person) -> Letter:
     """Tell somebody who binds an organisation that it is the turn of a delegate who has left it."""
     words = LetterTemplate(
         N_("It is your turn: a place at “%(event)s”"),
-        (N_("A place at “%(event)s” is free until %(until)s for somebody who has left"
+        (N_("A place at “%(event)s” is free until %(until)s for somebody who was to come with"
             " %(organisation)s. Accept it and give it to a colleague, or decline it."),
          *aid_paragraphs(delegate)),
     )  # fmt: skip
@@ -288,8 +292,8 @@ def vacant_place_moved(delegate: Delegate, person: Person) -> Letter:
             N_("“%(event)s” now begins on %(starts)s, ends on %(ends)s, and takes place in"
                " %(place)s."),
             WHY,
-            N_("The registration of somebody who has left %(organisation)s still stands. Let a"
-               " colleague come instead, or withdraw it."),
+            N_("The registration of somebody who was to come with %(organisation)s still stands."
+               " Let a colleague come instead, or withdraw it."),
         ),
     )  # fmt: skip
     reason = delegate.event.quote_reason(delegate.event.move_reason)
@@ -301,7 +305,7 @@ def vacant_place_cancelled(delegate: Delegate, person: Person) -> Letter:
     words = LetterTemplate(
         N_("“%(event)s” is cancelled"),
         (
-            N_("“%(event)s” does not take place. The registration of somebody who has left"
+            N_("“%(event)s” does not take place. The registration of somebody who was to come with"
                " %(organisation)s has ended, and nobody has to come instead."),
             WHY,
         ),

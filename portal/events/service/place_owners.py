@@ -75,12 +75,15 @@ def give_up_places(person_id: UUID, organisation_id: UUID, *, now: datetime) -> 
         vacate_place(delegate, person_id, now=now)
 
 
-def vacate_place(delegate: Delegate, holder_id: UUID, *, now: datetime) -> None:
+def vacate_place(
+    delegate: Delegate, holder_id: UUID, *, erased: bool = False, now: datetime
+) -> None:
     """Take a company's place from its holder, and ask the company who comes instead."""
     delegate.person_id, delegate.updated_at = None, now
     delegate.sequence += 1
     save_former_holder(delegate, holder_id, now=now)
-    mail.queue(*(vacancy_letter(delegate, each) for each in owners_of_vacancy(delegate, now=now)))
+    owners = owners_of_vacancy(delegate, now=now)
+    mail.queue(*(vacancy_letter(delegate, each, erased=erased) for each in owners))
 
 
 def of_merged_accounts(person_id: UUID) -> ColumnElement[bool]:
@@ -148,4 +151,4 @@ def end_with_account(person: Person, *, now: datetime) -> None:
         Delegate.event.has(Event.ends_at > now),
     )
     for delegate in db.session.scalars(booked.order_by(Delegate.id).with_for_update()).all():
-        vacate_place(delegate, person.id, now=now)
+        vacate_place(delegate, person.id, erased=True, now=now)

@@ -8,6 +8,7 @@ from portal.events import rules
 from portal.events.audit_actions import DelegateAction, EventAction
 from portal.events.mails import delegates, events
 from portal.events.queries import due
+from portal.events.queries.delegates import is_erased
 from portal.events.service.capacity import lock_event
 from portal.events.service.notifications import owners_of_vacancy, people_for_vacancy
 from portal.extensions import db
@@ -64,8 +65,8 @@ def remind_of_start(delegate: Delegate, *, now: datetime) -> bool:
     audit.record(DelegateAction.START_REMINDED, delegate, actor=PORTAL, now=now)
     mail.queue(*BEFORE_START[delegate.state](delegate))
     if delegate.state is DelegateState.CONFIRMED:
-        owners = owners_of_vacancy(delegate, now=now)
-        mail.queue(*(delegates.vacancy_letter(delegate, person) for person in owners))
+        owners, erased = owners_of_vacancy(delegate, now=now), is_erased(delegate)
+        mail.queue(*(delegates.vacancy_letter(delegate, each, erased=erased) for each in owners))
     return True
 
 

@@ -40,3 +40,16 @@ def test_who_was_erased_is_not_registered_again(browser, session, make, erase_on
     browser.send("events.reinstate", id=place.id, expect=409)
     assert session.scalars(select(Delegate.state)).all() == ["withdrawn"]
     assert not page.select("a[href$=reinstate]")
+
+
+def test_an_erased_guest_is_not_said_to_have_left_the_company(
+    browser, session, make, erase_on_request
+):
+    boss, kari = make.colleague(firm := make.Organisation()), make.Person(name=NAME)
+    booked = {"organisation": firm, "name": kari.name, "email": kari.email, "person": kari}
+    place = make.delegate(make.ticket(make.Event(), 9), registered_by=boss, **booked)
+    erase_on_request(kari)
+    [letter] = session.scalars(select(OutgoingMail.text).filter_by(person_id=boss.id))
+    assert "has left" not in " ".join(letter.split())
+    browser.sign_in(boss)
+    assert "has left" not in browser.get("events.delegate", id=place.id).text
