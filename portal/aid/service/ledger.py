@@ -66,8 +66,8 @@ SAME_OF_OTHERS = N_(
 )
 SAME_IN_GROUP = Sentence(
     N_("A company under the same control has this sum and day on its account already. If it is the"
-       " same aid, it should stand once, with the company that got it: the cluster’s staff can move"
-       " it. If not, tick the box.")
+       " same aid, it should stand once, with the company that got it: the cluster’s staff can take"
+       " it back and enter it anew. If not, tick the box.")
 )  # fmt: skip
 SAME = Sentence(
     N_("Just that is entered already: the same sum, for the same thing and day. If it was given"

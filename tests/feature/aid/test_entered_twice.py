@@ -147,6 +147,7 @@ def test_aid_from_others_that_a_linked_company_lists_is_asked_about(browser, ses
     browser.sign_in(make.colleague(link.child))
     page = browser.fill("aid.declare", IN_NORWEGIAN, slug=link.child.slug, expect=422)
     assert "A company under the same control" in page.select_one("#amount-error").text
+    assert "take it back and enter it anew" in page.select_one("#amount-error").text
     assert "Start-up grant" not in page.text
     again = filled_in(page.main.form) | {"is_another": "y"}
     browser.send("aid.declare", again, slug=link.child.slug)
