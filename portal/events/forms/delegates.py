@@ -351,7 +351,8 @@ class MessageForm(ChosenForm):
         _("Message"),
         description=_(
             "Everybody who is ticked gets it as an e-mail of their own, and whoever registered them"
-            " a copy. Answers come to you. **Bold**, - lists and [links](https://…) work."
+            " a copy. For a vacant place or a blocked account, nobody does. Answers come to you."
+            " **Bold**, - lists and [links](https://…) work."
         ),
         validators=[
             DataRequired(_("Write the message.")),

@@ -218,3 +218,11 @@ def test_the_company_hears_that_an_offer_of_a_vacant_place_ends(
     assert act.letters_to(boss.email)[-1].startswith("It is your turn")
     act.run_as_system(job, waiting, now=days(after))
     assert act.letters_to(boss.email)[-1].startswith(subject)
+
+
+def test_staff_read_that_a_message_reaches_nobody_for_a_vacant_place(browser, session, make, left):
+    browser.sign_in(make.staff("events"))
+    slug = left.ticket.event.slug
+    assert "For a vacant place" in browser.get("events.message_delegates", slug=slug).main.text
+    browser.fill("events.message_delegates", {"subject": "Coats", "text": "Cold."}, slug=slug)
+    assert not session.scalar(select(OutgoingMail).where(OutgoingMail.subject.contains("Coats")))
