@@ -38,6 +38,7 @@ STANDS = Sentence(
     N_("The account that would go stands for election. Wait until the result is certified, or keep"
        " that account instead.")
 )  # fmt: skip
+BOTH_STAND = Sentence(N_("Both accounts stand for election. Wait until the result is certified."))
 STEPPED_OUT = Sentence(
     N_("The account that would go has stepped out of a proposal in writing. Wait until the answers"
        " are counted.")
@@ -55,14 +56,12 @@ def check_interests(survivor: Person, duplicate: Person) -> None:
     # What the account that goes has not handed in will never count.
     handed_in = select_reviews(duplicate).where(Review.state == ReviewState.SUBMITTED)
     twice = Application.id.in_(handed_in.with_only_columns(Review.application_id).correlate(None))
-    stands = select(BallotOption).join(BallotOption.ballot).where(
-        BallotOption.person_id == duplicate.id,
-        Ballot.state.not_in((BallotState.CERTIFIED, BallotState.CANCELLED)),
-    )  # fmt: skip
+    stands = select_candidacies(duplicate)
     left = select_open_answers(duplicate).where(WrittenAnswer.choice == WrittenChoice.STEPPED_OUT)
     for rows, reason in (
         (own.where(or_(twice, is_tied(duplicate))), REVIEWS),
         (handed_in.where(is_tied(survivor)), REVIEWS),
+        (stands.where(select_candidacies(survivor).correlate(None).exists()), BOTH_STAND),
         (stands, STANDS),
         (left, STEPPED_OUT),
     ):
@@ -83,6 +82,13 @@ def require_counted(duplicate: Person, *, now: datetime) -> None:
     )
     if db.session.scalar(waiting.limit(1)):
         raise Refused(AWAITS_COUNT)
+
+
+def select_candidacies(person: Person) -> Select[BallotOption]:
+    """Select where somebody stands in an election that is not settled."""
+    is_settled = Ballot.state.in_((BallotState.CERTIFIED, BallotState.CANCELLED))
+    options = select(BallotOption).join(BallotOption.ballot)
+    return options.where(BallotOption.person_id == person.id, ~is_settled)
 
 
 def select_reviews(person: Person) -> Select[Review]:

@@ -186,6 +186,17 @@ def test_the_account_of_a_candidate_does_not_go_during_the_election(make, merge,
     merge(lost, kept)
 
 
+def test_where_both_stand_for_election_keeping_the_other_is_not_advised(make, merge):
+    ballot = make.Ballot(kind="election", state="scheduled", seats_body=make.Body())
+    one, other = make.Person(), make.Person()
+    for each in (one, other):
+        make.BallotOption(ballot=ballot, answer="candidate", person=each)
+    for kept, lost in ((one, other), (other, one)):
+        with pytest.raises(Refused, match="election") as refusal:
+            merge(kept, lost)
+        assert "keep that account" not in str(refusal.value)
+
+
 def test_who_else_stepped_out_of_the_same_item_stays_out(session, make, merge):
     own = make.Recusal()
     twin, other = make.Recusal(item=own.item), make.Recusal(item=own.item)
