@@ -1,21 +1,11 @@
 """What this room keeps about people."""
 
-from sqlalchemy import case, insert, select, update
+from sqlalchemy import case
 
 from portal.core.wording import N_
-from portal.extensions import db
-from portal.models import (
-    AuditEvent,
-    AuditRedaction,
-    CatalogueItem,
-    HelpMessage,
-    HelpRequest,
-    Initiative,
-    InitiativePerson,
-    Person,
-)
+from portal.models import CatalogueItem, HelpMessage, HelpRequest, Initiative, InitiativePerson
 from portal.platform.organisations import still_belongs
-from portal.platform.personal_data import DataCategory, DataSubject, Erasure, by_person, register
+from portal.platform.personal_data import DataCategory, Erasure, by_person, register
 
 SUPPORT = N_(
     "A request for help is the organisation’s, and the proof of how support was given. Such proof"
@@ -23,30 +13,8 @@ SUPPORT = N_(
 )
 STILL_THEIRS = still_belongs(HelpRequest.asked_by_id, HelpRequest.organisation_id)
 
-
-class Roles(DataCategory):
-    """Roles in initiatives, whose history has the name that somebody had at the time."""
-
-    def erase(self, subject: DataSubject) -> None:
-        """Delete somebody's roles, and empty their name in the audit's lines about them."""
-        theirs = (
-            AuditEvent.subject_type == Initiative.__tablename__,
-            AuditEvent.details["person"].as_string() == str(subject.id),
-        )
-        noted = select(AuditRedaction.seq).where(AuditRedaction.seq == AuditEvent.seq)
-        lines = (
-            select(AuditEvent.seq, Person.id, Person.pseudonymised_at)
-            .join(Person, Person.id == subject.id)
-            .where(*theirs, ~noted.exists())
-        )
-        db.session.execute(insert(AuditRedaction).from_select(["seq", "person_id", "at"], lines))
-        emptied = update(AuditEvent).where(*theirs).values(note="")
-        db.session.execute(emptied, execution_options={"synchronize_session": False})
-        super().erase(subject)
-
-
 CATEGORIES = (
-    Roles(
+    DataCategory(
         key="initiatives",
         label=N_("Initiatives that they work in"),
         model=InitiativePerson,

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
-from typing import Any
+from typing import Any, Self
 from uuid import UUID
 
 from flask import g, has_request_context
@@ -20,6 +20,7 @@ from portal.models import (
     AffiliationRole,
     AuditEvent,
     Organisation,
+    Person,
     ResultRow,
     Row,
     StaffRole,
@@ -34,6 +35,8 @@ OUTCOMES: dict[tuple[str, str], str] = {}
 #: As it was written: moments may be alike, and those of two processes out of step.
 OnBehalfOf = aliased(Organisation)
 NEWEST_FIRST = Order(AuditEvent.seq, AuditEvent.seq, descending=True)
+#: Under which `details` keep the key of the person whose name is the note.
+NAMED = "person"
 
 
 #: How a timeline calls the subject of a deed that is told of elsewhere, by its table.
@@ -79,6 +82,10 @@ class AuditContext:
     note: str = ""
     internal: bool = False
     details: dict[str, Any] = field(default_factory=dict)
+
+    def naming(self, person: Person | Actor) -> Self:
+        """Return it with somebody's name as its note, which an erasure finds after a new name."""
+        return replace(self, note=person.name, details=self.details | {NAMED: str(person.id)})
 
 
 def record(

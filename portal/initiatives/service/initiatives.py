@@ -401,8 +401,7 @@ def audit_role(
 ) -> None:
     """Audit an action on somebody's role, in the history of the initiative."""
     role = audit.in_both("part", in_both(Sentence(row.role.label)))
-    whose = {"person": str(row.person.id)}  # an erasure finds the line by it, whatever the name
-    about = audit.AuditContext(note=row.person.name, internal=True, details=role | whose)
+    about = audit.AuditContext(internal=True, details=role).naming(row.person)
     audit.record(action, row.initiative, actor=actor, now=now, about=about)
 
 

@@ -189,7 +189,7 @@ def name_responsible(
         calendars_follow(participation.cohort, now=now),
     ):
         participation.responsible = person
-    about = audit_context(participation, actor=actor, note=person.name)
+    about = audit_context(participation, actor=actor).naming(person)
     audit.record(CohortAction.RESPONSIBLE_NAMED, participation, actor=actor, now=now, about=about)
     if person.id != actor.id:
         mail.queue(letters.responsibility_notice(participation, person))

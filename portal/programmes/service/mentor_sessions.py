@@ -416,9 +416,6 @@ def audit_session(
     action: MentorAction, session: MentorSession, *, actor: Actor, now: datetime
 ) -> None:
     """Audit an action on a session, also in the company's timeline."""
-    participation = session.participation
-    about = AuditContext(
-        organisation_id=participation.organisation_id if participation else None,
-        note=session.mentor.person.name,
-    )
+    company_id = session.participation.organisation_id if session.participation else None
+    about = AuditContext(organisation_id=company_id).naming(session.mentor.person)
     audit.record(action, session, actor=actor, now=now, about=about)

@@ -184,7 +184,6 @@ def audit_mentoring(
     action: MentorAction, mentoring: Mentoring, *, actor: Actor, now: datetime
 ) -> None:
     """Audit an action on a mentoring, also in the company's timeline."""
-    about = AuditContext(
-        organisation_id=mentoring.participation.organisation_id, note=mentoring.mentor.person.name
-    )
+    company_id = mentoring.participation.organisation_id
+    about = AuditContext(organisation_id=company_id).naming(mentoring.mentor.person)
     audit.record(action, mentoring, actor=actor, now=now, about=about)

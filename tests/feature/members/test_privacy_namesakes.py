@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import Affiliation, AuditEvent, MergeRecord, PrivacyRequest
+from portal.models import Affiliation, AuditEvent, JoinRequest, MergeRecord, PrivacyRequest
 from tests.factories.base import days
 from tests.support.erasure import erase
 
@@ -73,3 +73,38 @@ def test_staff_are_warned_before_they_erase(browser, session, make, other, is_wa
     browser.fill("members.step_privacy_request", {"words": "Called."}, id=id, move="check")
     browser.sign_in(make.staff("membership"))
     assert ("has the same name" in browser.get("members.erase_person", id=id).text) is is_warned
+
+
+def notes(session):
+    session.rollback()
+    return [note for note in session.scalars(select(AuditEvent.note)) if note]
+
+
+def test_who_joined_under_an_earlier_name_is_not_named(browser, session, make, erase_on_request):
+    company = make.Organisation(number_kind="norwegian", number="310000014")
+    person, administrator = make.Person(name=NAME), make.colleague(company, "administrator")
+    browser.sign_in(person)
+    browser.fill("members.ask_to_join", country="NO", number=company.number)
+    browser.sign_in(administrator)
+    browser.fill("members.answer_request", id=session.scalar(select(JoinRequest.id)))
+    browser.sign_in(person)
+    browser.fill("members.account", {"name": "Kari Married"})
+    assert notes(session).count(NAME) == 2
+    erase_on_request(person)
+    assert NAME not in notes(session)
+
+
+@pytest.mark.parametrize("later", [NAME, "Kari Married"])
+def test_a_mentors_name_leaves_the_history_and_a_namesakes_stays(
+    app, browser, session, make, later
+):
+    person, namesake = make.Person(name=NAME), make.Person(name=NAME)
+    browser.sign_in(make.staff("programmes"))
+    for each in (person, namesake):
+        mentoring = make.Mentoring(mentor=make.Mentor(person=each))
+        browser.send("mentors.end_mentoring", id=mentoring.id)
+    browser.sign_in(person)
+    browser.fill("members.account", {"name": later})
+    erase(app, session, person)
+    named = select(AuditEvent.subject_id).where(AuditEvent.note == NAME)
+    assert session.scalars(named).all() == [mentoring.id]

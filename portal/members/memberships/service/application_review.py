@@ -93,7 +93,7 @@ def assign_application(
     row.handler_id = handler.id
     if handler.id != actor.id:
         mail.queue(*applications_mails.application_assigned(row, handler, actor.name))
-    about = audit_context(row, note=handler.name, internal=True)
+    about = audit_context(row, internal=True).naming(handler)
     audit.record(MembershipApplicationAction.ASSIGNED, row, actor=actor, now=now, about=about)
 
 

@@ -51,7 +51,7 @@ def hand_over(
         affiliations.announce_end(former, actor=actor, now=now)
         uncovered = former.role not in COVERS[row.role]
         affiliations.leave_organisation(former, actor=actor, now=now, succeeds=uncovered)
-    about = succession_audit_context(row, step, actor=actor, note=successor.name)
+    about = succession_audit_context(row, step, actor=actor).naming(successor)
     audit.record(MemberAction.HANDED_OVER, row, actor=actor, now=now, about=about)
 
 
@@ -79,15 +79,12 @@ def drop_succession(row: Succession, *, actor: Actor, now: datetime) -> None:
     audit.record(MemberAction.SUCCESSION_DROPPED, row, actor=actor, now=now, about=about)
 
 
-def succession_audit_context(
-    row: Succession, step: Step, *, actor: Actor, note: str = ""
-) -> AuditContext:
+def succession_audit_context(row: Succession, step: Step, *, actor: Actor) -> AuditContext:
     """Return what the organisation's timeline tells of it."""
     behalf = None if actor.belongs_to(row.organisation_id) else row.organisation_id
     return AuditContext(
         organisation_id=row.organisation_id,
         on_behalf_of_id=behalf,
         step=step,
-        note=note,
         details={"role": row.role.value},
     )

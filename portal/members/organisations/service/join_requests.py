@@ -71,7 +71,7 @@ def ask_to_join(
     db.session.add(row)
     db.session.flush()
     announce_request(row, now=now)
-    about = AuditContext(organisation_id=organisation.id, note=actor.name)
+    about = AuditContext(organisation_id=organisation.id).naming(actor)
     audit.record(MemberAction.ASKED_TO_JOIN, row, actor=actor, now=now, about=about)
     return row
 
@@ -93,7 +93,7 @@ def accept_request(row: JoinRequest, role: AffiliationRole, *, actor: Actor, now
     if not affiliations.live_affiliation(row.person_id, row.organisation_id):
         affiliations.grant_role(row.person, row.organisation, role=role, actor=actor, now=now)
     mail.queue_to_notified(organisations.join_answered(row, accepted=True))
-    about = AuditContext(organisation_id=row.organisation_id, step=step, note=row.person.name)
+    about = AuditContext(organisation_id=row.organisation_id, step=step).naming(row.person)
     audit.record(MemberAction.JOIN_ACCEPTED, row, actor=actor, now=now, about=about)
 
 

@@ -9,6 +9,7 @@ from portal.core.alphabet import name_key
 from portal.extensions import db
 from portal.members.privacy.queries.requests import merged_accounts
 from portal.models import Affiliation, AuditEvent, ContactNote, Person
+from portal.platform.audit import NAMED
 from portal.platform.personal_data import Condition, DataSubject, mentioned_in
 
 
@@ -55,6 +56,11 @@ def audit_lines_about(people: Select[UUID] | list[UUID]) -> ColumnElement[bool]:
 
 
 def mentioned_in_audit(whose: DataSubject) -> ColumnElement[bool]:
-    """Return what is true of the audit's notes on somebody, but for a namesake's own history."""
+    """Return what is true of the audit's notes on somebody, but for a namesake's own history.
+
+    A line that says whom it names is judged by that alone.
+    """
     about_namesake = audit_lines_about(select_namesakes(whose.id, whose.name))
-    return mentioned_unless(about_namesake, AuditEvent.note, whose)
+    named = AuditEvent.details[NAMED].as_string()
+    mentioned = mentioned_unless(about_namesake, AuditEvent.note, whose)
+    return (AuditEvent.note != "") & func.coalesce(named == str(whose.id), mentioned)
