@@ -83,9 +83,10 @@ class AuditContext:
     internal: bool = False
     details: dict[str, Any] = field(default_factory=dict)
 
-    def naming(self, person: Person | Actor) -> Self:
+    def naming(self, person: Person | Actor, *, typed: str = "") -> Self:
         """Return it with somebody's name as its note, which an erasure finds after a new name."""
-        return replace(self, note=person.name, details=self.details | {NAMED: str(person.id)})
+        details = self.details | {NAMED: str(person.id)}
+        return replace(self, note=typed or person.name, details=details)
 
 
 def record(

@@ -168,7 +168,7 @@ def accept_offer(offer: Offer, *, name: str, actor: Actor, now: datetime) -> Par
     end_other_waits(waiting, actor=actor, now=now)
     release_aid(offer)
     support.grant_package(participation, offer.agreement, actor=actor, now=now)
-    about = AuditContext(organisation_id=company_id, step=step, note=name)
+    about = AuditContext(organisation_id=company_id, step=step).naming(actor, typed=name)
     audit.record(ApplicationAction.ACCEPTED, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
     mail.queue(

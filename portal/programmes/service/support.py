@@ -250,7 +250,7 @@ def sign_agreement(
     participation.signed_name, participation.signed_by_id = name, actor.id
     ledger.release_room(participation)
     grant_package(participation, agreement, actor=actor, now=now)
-    about = audit.AuditContext(organisation_id=company.id, note=name)
+    about = audit.AuditContext(organisation_id=company.id).naming(actor, typed=name)
     audit.record(CohortAction.SIGNED, participation, actor=actor, now=now, about=about)
     staff = responsible_staff(participation.cohort, now=now)
     mail.queue(*signature_notice(participation, company_to_notify(participation, now=now), staff))

@@ -7,6 +7,7 @@ from sqlalchemy import func, select
 
 from portal.models import (
     ApplicationState,
+    AuditEvent,
     Cohort,
     OfferState,
     OutgoingMail,
@@ -258,3 +259,17 @@ def test_a_second_place_is_named_before_decisions_are_published(browser, make, t
     browser.sign_in(team)
     page = browser.get("programmes.publish_decisions", id=application.call_id)
     assert "Take back the decision on it" in page.text
+
+
+def test_the_name_of_an_erased_signer_stays_under_the_agreement_alone(
+    browser, session, make, offer, application, founder, at, erase_on_request
+):
+    make.colleague(application.organisation, "administrator")
+    at(BEFORE)
+    browser.sign_in(founder, now=BEFORE)
+    typed = {"agrees": "y", "name": "Kari M. Nes"}
+    browser.fill("programmes.accept_offer", typed, id=application.id)
+    note = select(AuditEvent.note).filter_by(action="application.accepted")
+    assert session.scalar(note) == "Kari M. Nes"
+    erase_on_request(founder)
+    assert (session.scalar(note), offer.accepted_name) == ("", "Kari M. Nes")
