@@ -37,12 +37,18 @@ UNDER_WAY = Sentence(
     N_("A request about personal data is under way for one of the two. Finish it first.")
 )
 KEPT_IS_CLOSED = Sentence(N_("The account that is kept must be open: its owner goes on with it."))
+WAS_ERASED = Sentence(
+    N_("The account that would go has been erased. The two stay apart, or what it did would have"
+       " a name again.")
+)  # fmt: skip
 
 
 def check(survivor: Person, duplicate: Person) -> None:
     """Refuse what cannot be brought together now."""
     if survivor.state is not PersonState.ACTIVE:
         raise Refused(KEPT_IS_CLOSED)
+    if duplicate.pseudonymised_at:
+        raise Refused(WAS_ERASED)
     under_way = select(PrivacyRequest.id).where(
         PrivacyRequest.person_id.in_((survivor.id, duplicate.id)),
         PrivacyRequest.state.in_((PrivacyState.RECEIVED, PrivacyState.CHECKED)),

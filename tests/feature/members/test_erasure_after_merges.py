@@ -1,11 +1,12 @@
 """An erasure reaches what stands under the addresses of an account that was merged."""
 
 import pytest
+from sqlalchemy import select
 
 from portal.extensions import db
 from portal.members.privacy.queries.requests import data_subject
 from portal.members.privacy.service import count_personal_data
-from portal.models import DelegateState, Person
+from portal.models import DelegateState, MergeRecord, Person
 from portal.platform.personal_data import CATEGORIES
 from tests.feature.governance.merges import merge_people
 from tests.support.erasure import erase, tables_holding
@@ -54,3 +55,26 @@ def test_the_place_is_counted_for_an_erasure_and_is_in_no_copy(app, kari, duplic
         kept, lost = (db.session.get_one(Person, each.id) for each in (kari, duplicate))
         assert count_personal_data(kept)["events"] == 1
         assert list(CATEGORIES["events"].rows(data_subject(kept), data_subject(lost))) == []
+
+
+def test_an_erased_account_is_merged_into_no_other(app, browser, session, make, duplicate):
+    proposal = {"called": make.Person().email, "reason": "Twice."}
+    erase(app, session, duplicate)
+    browser.sign_in(make.staff("membership"))
+    assert "Here twice?" not in browser.get("members.staff_person", id=duplicate.id).text
+    page = browser.fill("members.merge_person", proposal, id=duplicate.id, expect=409)
+    assert "has been erased" in page.text
+
+
+def test_nor_by_a_proposal_from_before_its_erasure(app, browser, session, make, duplicate):
+    browser.sign_in(make.staff("membership"))
+    proposal = {"called": make.Person().email, "reason": "Twice."}
+    browser.fill("members.merge_person", proposal, id=duplicate.id)
+    erase(app, session, duplicate)
+    id = session.scalar(select(MergeRecord.id))
+    browser.sign_in(make.staff("membership"))
+    for page in (browser.get("members.merges"), browser.get("members.merge", id=id)):
+        assert ".invalid" not in page.text
+    assert "has been erased" in browser.send("members.approve_merge", id=id, expect=409).text
+    assert duplicate.merged_into_id is None
+    browser.send("members.decline_merge", {"reason": "Erased."}, id=id)
