@@ -236,7 +236,7 @@ def holder_has_left(delegate: Delegate, *, now: datetime) -> bool:
     return is_given_up(delegate)
 
 
-def is_erased(delegate: Delegate) -> bool:
+def is_erased(delegate: Delegate | ResultRow) -> bool:
     """Tell whether the holder of a place was erased."""
     return delegate.email.endswith(f"@{ERASED}")
 

@@ -363,8 +363,9 @@ def file_rows(event: Event, rows: Sequence[ResultRow]) -> Iterator[Sequence[obje
         status = _(delegate_status(row.state, event).label)
         if row.is_vacant and not over:
             status = ", ".join((status, _("vacant: has left the organisation")))
+        address = "" if queries.is_erased(row) else row.email
         yield [
-            row.name, row.email, PhoneNumber(row.phone), row.title, row.organisation_name,
+            row.name, address, PhoneNumber(row.phone), row.title, row.organisation_name,
             localized_text(row, "name"), status, price, row.currency if price else None,
             _(row.vat_code.label) if row.vat_code else None, row.purchase_reference, row.note,
             row.created_at, row.registered_by, row.offer_expires_at,

@@ -53,3 +53,15 @@ def test_an_erased_guest_is_not_said_to_have_left_the_company(
     assert "has left" not in " ".join(letter.split())
     browser.sign_in(boss)
     assert "has left" not in browser.get("events.delegate", id=place.id).text
+
+
+def test_no_address_stands_for_who_was_erased(browser, make, erase_on_request):
+    kari = make.Person(name=NAME)
+    booked = {"organisation": make.Organisation(), "name": NAME, "email": kari.email}
+    place = make.delegate(make.ticket(make.Event(), 9), person=kari, **booked)
+    erase_on_request(kari)
+    browser.sign_in(make.staff("events"))
+    assert ".invalid" not in browser.get("events.delegate", id=place.id).text
+    browser.get("events.export_delegates", slug=place.event.slug, kind="csv")
+    assert "Former member" in browser.response.text
+    assert ".invalid" not in browser.response.text

@@ -281,3 +281,12 @@ def test_a_reason_against_a_merge_leaves_the_audit(browser, session, make, erase
     browser.send("members.decline_merge", {"reason": "She is his widow."}, id=id)
     erase_on_request(kari)
     assert "She is his widow." not in audit_notes(session)
+
+
+def test_no_page_links_to_the_address_of_an_erased_applicant_or_mentor(app, browser, session, make):
+    application, mentoring = make.MembershipApplication(sent=True), make.Mentoring()
+    browser.sign_in(make.staff("administrator"))
+    browser.send("mentors.end_mentoring", id=mentoring.id)
+    erase(app, session, application.applicant, mentoring.mentor.person)
+    assert ".invalid" not in browser.get("members.handle_joining", id=application.id).text
+    assert ".invalid" not in browser.get("mentors.mentoring", id=mentoring.id).text
