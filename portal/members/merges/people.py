@@ -8,6 +8,7 @@ from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.service import staff_roles
+from portal.members.accounts.service.factor_proofs import withdraw_removal
 from portal.members.merges import consultations, interests, mails, reference_rules, roles
 from portal.members.merges.workflow import PERSON_MERGED
 from portal.members.organisations.service import successions
@@ -67,6 +68,7 @@ def merge(survivor: Person, duplicate: Person, *, actor: Actor, now: datetime) -
     roles.end_roles(survivor, duplicate, actor=actor, now=now)
     roles.lapse_requests(survivor, duplicate, actor=actor, now=now)
     end_grants(duplicate, actor=actor, now=now)
+    withdraw_removal(duplicate, by=actor, now=now)
     addresses = db.session.scalars(select(EmailAddress.address).filter_by(person_id=duplicate.id))
     former_addresses = " ".join(sorted({duplicate.email, *addresses}))
     end_access(duplicate, now=now)  # first: places at events are detached, not given up

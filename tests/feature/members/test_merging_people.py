@@ -8,6 +8,7 @@ from portal.models import (
     AffiliationRole,
     AuditEvent,
     EmailAddress,
+    FactorRemoval,
     JoinRequest,
     LoginSession,
     MergeRecord,
@@ -21,6 +22,7 @@ from portal.models import (
 )
 from tests.factories.base import days
 from tests.factories.members import LONG_AGO
+from tests.feature.governance.merges import merge_people
 
 
 @pytest.fixture
@@ -316,3 +318,14 @@ def test_an_account_under_the_plain_spelling_of_an_address_can_be_merged(make, m
     lost = make.Person(email="kari@xn--blbr-roah.example")
     merged(lost, kept)
     assert lost.merged_into_id == kept.id
+
+
+def test_a_request_about_lost_factors_ends_with_its_account(app, browser, session, make):
+    lost = make.Person(name="Kari Mistet")
+    session.add(request := FactorRemoval(person=lost, reason="The phone is in the sea."))
+    browser.sign_in(make.staff("administrator"))
+    assert "Kari Mistet" in browser.get("site.desk").main.text
+    merge_people(app, session, make, make.Person(), lost)
+    assert "Kari Mistet" not in browser.get("site.desk").main.text
+    assert ".invalid" not in browser.get("members.removal", id=request.id).text
+    assert request.state == "withdrawn"
