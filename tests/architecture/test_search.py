@@ -12,6 +12,13 @@ HARMLESS = {
     "portal/news/service/tags.py: update(Article)",  # a job lets them be found anew after it
     "portal/news/service/articles.py: update(Article)",  # when feeds last changed
     "portal/demo/refresh.py: update(Event)",  # its dates, of which the search tells nothing
+    # The person changes with each of these, and is indexed anew with all addresses.
+    "portal/models/members/addresses.py: insert(EmailAddress)",
+    "portal/models/members/addresses.py: update(EmailAddress)",
+    "portal/members/accounts/service/addresses.py: update(EmailAddress)",
+    "portal/members/accounts/service/addresses.py: delete(EmailAddress)",
+    "portal/members/merges/people.py: delete(EmailAddress)",
+    "portal/members/privacy/erasure.py: delete(EmailAddress)",
 }
 
 

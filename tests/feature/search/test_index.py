@@ -12,7 +12,8 @@ from portal.models import Affiliation, EmailAddress, Organisation, Page, Person,
 from portal.platform import jobs
 from portal.platform.database import transaction
 from portal.search.index import is_missing
-from tests.feature.governance.merges import BOUGHT, BUYER, merge_organisations
+from tests.feature.governance.merges import BOUGHT, BUYER, merge_organisations, merge_people
+from tests.support.erasure import erase
 
 pytestmark = pytest.mark.both_databases
 
@@ -209,16 +210,39 @@ def test_staff_find_the_buyer_by_the_name_and_number_of_a_company_that_was_merge
         assert find(typed) == {"Organisations": ["Buyer"]}
 
 
-def test_the_office_finds_somebody_by_a_second_address_until_it_is_removed(
-    app, browser, another_browser, find, index, make
-):
-    kari = make.Person(name="Kari Nes", email="kari@example.org")
-    second = {"address": "post@lykta.example", "domain": "lykta.example", "person_id": kari.id}
+@pytest.fixture
+def kari(app, browser, index, make):
+    """Somebody who has just proved a second address; membership staff are signed in."""
+    person = make.Person(name="Kari Nes", email="kari@example.org")
+    second = {"address": "post@lykta.example", "domain": "lykta.example", "person_id": person.id}
     browser.sign_in(make.staff("membership"))
     index()
     with app.app_context(), transaction():
         db.session.add(EmailAddress(**second, verified_at=clock.now()))
+    return person
+
+
+def test_the_office_finds_somebody_by_a_second_address_until_it_is_removed(
+    another_browser, find, kari
+):
     assert find("post@lykta.example") == {"People": ["Kari Nes"]}
     another_browser.sign_in(kari)
     another_browser.press("members.addresses", "Remove")
     assert find("post@lykta.example") == {}
+
+
+def test_both_addresses_are_found_after_they_change_places(another_browser, find, kari):
+    another_browser.sign_in(kari)
+    another_browser.press("members.addresses", "Reach me here")
+    assert find("post@lykta.example") == find("kari@example.org") == {"People": ["Kari Nes"]}
+
+
+@pytest.mark.parametrize("end", ["erased", "merged"])
+def test_a_second_address_leaves_the_index_with_its_account(app, session, make, kari, end):
+    indexed = select(func.count()).where(SearchDocument.stems.contains("lykta"))
+    assert session.scalar(indexed) == 1
+    if end == "erased":
+        erase(app, session, kari)
+    else:
+        merge_people(app, session, make, make.Person(), kari)
+    assert session.scalar(indexed) == 0
