@@ -362,7 +362,7 @@ def file_rows(event: Event, rows: Sequence[ResultRow]) -> Iterator[Sequence[obje
         price = None if row.price_ore is None else row.price_ore / 100
         status = _(delegate_status(row.state, event).label)
         if row.is_vacant and not over:
-            status = ", ".join((status, _("vacant: has left the organisation")))
+            status = ", ".join((status, _("vacant: nobody comes instead yet")))
         address = "" if queries.is_erased(row) else row.email
         yield [
             row.name, address, PhoneNumber(row.phone), row.title, row.organisation_name,

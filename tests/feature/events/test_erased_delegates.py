@@ -53,6 +53,7 @@ def test_an_erased_guest_is_not_said_to_have_left_the_company(
     assert "has left" not in " ".join(letter.split())
     browser.sign_in(boss)
     assert "has left" not in browser.get("events.delegate", id=place.id).text
+    assert "has left" not in browser.get("events.registrations").text
 
 
 def test_no_address_stands_for_who_was_erased(browser, make, erase_on_request):

@@ -96,7 +96,7 @@ def test_who_never_signed_in_leaves_a_vacant_place_too(app, browser, session, ma
     role = session.scalar(select(Affiliation).filter_by(person_id=kari.id))
     browser.sign_in(boss)
     browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)
-    assert "vacant: has left the organisation" in browser.get("events.registrations").text
+    assert "vacant: nobody comes instead yet" in browser.get("events.registrations").text
     browser.get("events.registration_by_link", token=token, expect=409)
 
 
