@@ -65,6 +65,15 @@ def test_letters_can_be_sought_by_address(browser, demo, letter):
     assert "Nothing was written to this address yet." in page.text
 
 
+def test_a_letter_that_was_emptied_says_so(browser, session, demo, letter):
+    session.execute(update(OutgoingMail).values(subject="", text="", html=""))
+    session.commit()
+    [link] = browser.get("site.mailbox").select("ul.rows a")
+    shown = browser.get("site.letter", id=letter)
+    assert link.text == shown.h1.text == "The text of this e-mail is no longer kept"
+    assert not shown.select("iframe")
+
+
 def test_an_empty_mailbox_says_what_to_do(browser, demo):
     assert "No e-mail yet." in browser.get("site.mailbox").text
 
