@@ -369,3 +369,11 @@ def test_a_task_that_was_reworded_meanwhile_is_not_done_unread(browser, make, of
     for _twice in range(2):
         browser.send("assessments.task", data_to_submit(page.select_one("main form")), id=task.id)
     assert task.note == "Found."
+
+
+def test_what_was_given_up_does_not_deny_the_tasks_that_went_on(browser, begun):
+    browser.fill("assessments.give_task", {"title": "Ask the auditor"}, id=begun.id, position=2)
+    browser.fill("assessments.give_up", {"reason": "Too early"}, id=begun.id)
+    browser.press("assessments.index", "Begin to get ready")
+    tasks = browser.get("assessments.assessment", id=begun.id).select_one("[aria-labelledby=tasks]")
+    assert tasks.p.text == "No task stays here. Open tasks go on in the next assessment."
