@@ -188,3 +188,13 @@ def test_nothing_is_to_be_delivered_again_while_the_initiative_has_ended(browser
     browser.send("initiatives.move", slug=slug, move="resume")
     browser.fill("initiatives.correct", {"quantity": "0"}, id=agreed.id)
     assert agreed.state == "agreed"
+
+
+@pytest.mark.parametrize(("said", "promised"), [("question", False), ("yes", True)])
+def test_who_calls_off_reads_of_a_promise_only_after_a_yes(
+    browser, make, session, member, item, expert, said, promised
+):
+    ask(browser, make, member, item)
+    answer(browser, only(session), expert.person, answer=said, text="Which pictures?")
+    page = browser.get("initiatives.call_off", id=only(session).id)
+    assert ("What was promised to Nordlys is free again" in page.text) is promised
