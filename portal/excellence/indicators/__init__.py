@@ -4,7 +4,12 @@ from flask import Flask
 
 from portal.excellence.indicators import calculations, jobs, panels, personal_data
 from portal.excellence.indicators.audit_actions import IndicatorAction
-from portal.excellence.indicators.presentation import write_minimum, write_table, write_value
+from portal.excellence.indicators.presentation import (
+    write_minimum,
+    write_set_name,
+    write_table,
+    write_value,
+)
 from portal.excellence.indicators.views import bp
 from portal.platform import audit
 
@@ -19,5 +24,6 @@ def init_app(app: Flask) -> None:
     personal_data.init_app()
     app.add_template_filter(write_value, "indicator_value")
     app.add_template_filter(write_minimum, "official_minimum")
+    app.add_template_filter(write_set_name, "set_name")
     app.add_template_filter(write_table, "indicator_table")
     app.register_blueprint(bp)

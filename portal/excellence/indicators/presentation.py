@@ -11,7 +11,8 @@ from typing import Any
 from portal.core.alphabet import name_key
 from portal.core.wording import N_, Bilingual
 from portal.excellence.indicators.rules import IndicatorStatus, indicator_status, shows_something
-from portal.models import Indicator, IndicatorReading, IndicatorUnit
+from portal.excellence.indicators.service import first_set
+from portal.models import Indicator, IndicatorReading, IndicatorSet, IndicatorUnit
 from portal.platform import language
 from portal.platform.indicators import CALCULATIONS, DETAILS, HOW_MANY
 
@@ -82,6 +83,12 @@ def group_name(indicators: Sequence[Indicator]) -> Callable[[Indicator], str]:
     """
     own, other = map(attrgetter, language.in_order(Bilingual("group_en", "group_nb")))
     return max(own, other, key=lambda name: sum(bool(name(each)) for each in indicators))
+
+
+def write_set_name(indicator_set: IndicatorSet) -> str:
+    """Write the name of a set as staff typed it; that of the first in the language in force."""
+    is_first = indicator_set.key == first_set.KEY
+    return language.translate(first_set.NAME) if is_first else indicator_set.name
 
 
 def write_value(value: int | None, unit: str | None, calculation: str = "") -> str:

@@ -16,6 +16,7 @@ from wtforms.validators import (
 
 from portal.core.amounts import read_number
 from portal.excellence.indicators import policy
+from portal.excellence.indicators.presentation import write_set_name
 from portal.excellence.indicators.queries.indicators import (
     indicators_being_prepared,
     set_in_force,
@@ -156,7 +157,8 @@ class EditDocumentForm(VersionedForm, DocumentFields):
             for each in own.indicators
         ]
         for each in indicators_being_prepared():
-            name = f"{each.code} {localized_text(each, 'name')} ({each.indicator_set.name})"
+            set_name = write_set_name(each.indicator_set)
+            name = f"{each.code} {localized_text(each, 'name')} ({set_name})"
             keep_choice(self.code, each.code, name)
         keep_choice(self.code, self.document.code, self.document.code)
 

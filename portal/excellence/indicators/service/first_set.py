@@ -6,12 +6,13 @@ from importlib.resources import files
 
 from sqlalchemy import select
 
+from portal.core.wording import N_
 from portal.extensions import db
 from portal.models import Indicator, IndicatorSet, IndicatorUnit
 
 #: Migration 0065 gave the same file to the portals that were there.
 KEY = "recalled-2012"
-NAME = "31 indicators, written down from memory"
+NAME = N_("31 indicators, written down from memory")
 
 
 def write_first_set(*, now: datetime) -> None:
