@@ -340,9 +340,11 @@ def came_with_a_place(programme: Programme) -> ColumnElement[bool]:
 
 def aid(programme: Programme, period: ReportPeriod) -> ReportSection:
     """Return the aid that companies were given with their places, less what was taken back."""
+    company = select(counted_as()).where(Organisation.id == AidEntry.organisation_id)
     lines = (
         select(
-            Organisation.id, Organisation.slug, of_recipient("display_name"),
+            company.correlate(AidEntry).label("company_id"),
+            Organisation.slug, of_recipient("display_name"),
             of_recipient("number"), AidEntry.granted_on, AidEntry.kind, AidEntry.cents,
             AidEntry.amount, AidEntry.currency,
             AidEntry.purpose, AidEntry.purpose_nb, AidScheme.name_en, AidScheme.name_nb,
@@ -353,9 +355,9 @@ def aid(programme: Programme, period: ReportPeriod) -> ReportSection:
         .order_by(Organisation.name_key, AidEntry.granted_on, AidEntry.id)
     )  # fmt: skip
     entries = db.session.execute(join_organisation(lines)).all()
-    cents_by_company: Counter[tuple[UUID, str | None]] = Counter()
+    cents_by_company: Counter[UUID] = Counter()
     for row in entries:
-        cents_by_company[row.id, row.number] += row.cents
+        cents_by_company[row.company_id] += row.cents
     numbers = [
         ReportNumber(
             key="aid.companies", value=sum(cents > 0 for cents in cents_by_company.values())

@@ -417,6 +417,24 @@ def test_under_two_numbers_in_one_cohort_it_is_one_company_and_none_was_terminat
         assert dict(results_by_year(date(2026, 1, 10))["rows"])["programmes"][0] == 1
 
 
+@pytest.mark.parametrize(("same_business", "companies"), [(True, 1), (False, 2)])
+def test_aid_under_an_old_and_a_new_number_went_to_one_company(
+    app, browser, session, make, at, programme, graduate, take_over, same_business, companies
+):
+    new, old = buyer_and_bought(make)
+    for company, year in ((old, 2024), (new, 2025)):
+        place = graduate(company, year, 2, 3)
+        make.AidEntry(
+            organisation=company, kind="granted", cents=1_000_00, granted_on=place.joined_on,
+            about_type="participation", about_id=place.id,
+        )  # fmt: skip
+    take_over(new, old, same_business=same_business)
+    at(datetime(2026, 1, 10, 9, tzinfo=UTC))
+    browser.sign_in(make.staff("programmes"))
+    told = numbers(made(app, browser, session, programme, from_on="2024-01-01"))
+    assert (told["companies.took_part"], told["aid.companies"]) == (companies, companies)
+
+
 def test_the_preview_counts_that_the_register_called_the_old_number_closed(
     app, session, make, at, figure, graduate, take_over, ask_on
 ):
