@@ -4,11 +4,13 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import date
 
+from portal.core import clock
 from portal.core.errors import require_found
 from portal.core.wording import N_, Bilingual, Sentence, list_names
 from portal.models import Cohort, Milestone, Participation, Person
 from portal.platform import mail
 from portal.platform.mail import Letter
+from portal.programmes.queries.programmes import responsible_staff
 
 TAKES_PART = N_("You get this because you look after %(company)s’s part in “%(cohort)s”.")
 MANAGER = N_("You get this because you run this cohort.")
@@ -233,12 +235,19 @@ def dropped_milestones(
 
 def missed_milestone_notice(milestone: Milestone, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell a company that a milestone counts as missed, and what to do about it."""
-    paragraphs = (
-        N_("“%(title)s” was due on %(due)s and was not handed in, so it counts as missed."),
-        N_("Talk to %(manager)s, who can open it again with you."),
-    )
-    subject = N_("Missed: “%(title)s”")
-    return [about_milestone(milestone, person, (subject, paragraphs)) for person in people]
+    text = N_("“%(title)s” was due on %(due)s and was not handed in, so it counts as missed.")
+    words = (N_("Missed: “%(title)s”"), (text,))
+    values = {"manager": who_reopens(milestone.participation)}
+    advice = Sentence(N_("Talk to %(manager)s, who can open it again with you."), values)
+    written = [about_milestone(milestone, person, words) for person in people]
+    return [replace(letter, paragraphs=(*letter.paragraphs, advice)) for letter in written]
+
+
+def who_reopens(participation: Participation) -> str | Sentence:
+    """Name whoever runs the cohort; the team where they have left it, or belong to the company."""
+    cohort = participation.cohort
+    staff = responsible_staff(cohort, outside=participation.organisation_id, now=clock.now())
+    return next((person.name for person in staff if person.id == cohort.manager_id), TEAM)
 
 
 def handed_in(milestone: Milestone, people: Iterable[Person]) -> Sequence[Letter]:
@@ -321,6 +330,5 @@ def sentence_values(participation: Participation) -> dict[str, object]:
         "company": participation.organisation.display_name,
         "cohort": Bilingual.of(cohort, "name"),
         "starts": cohort.starts_on,
-        "manager": cohort.manager.name if cohort.manager_on_team else TEAM,
         "reason": participation.quote_reason(participation.reason),
     }

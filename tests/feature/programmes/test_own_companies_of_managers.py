@@ -1,8 +1,10 @@
 """What the company of a cohort's own manager needs reaches the rest of the team."""
 
 import pytest
+from sqlalchemy import select
 
-from portal.models import CohortState, MilestoneState, PersonState
+from portal.models import CohortState, MilestoneState, OutgoingMail, PersonState
+from portal.programmes import jobs
 from tests.factories.base import days
 from tests.feature.programmes.records import mails
 
@@ -39,3 +41,23 @@ def test_a_colleague_who_is_back_hears_that_it_cannot_sign(
     assert [address for address, _subject in mails(session)] == [colleague.email]
     browser.sign_in(colleague)
     assert "it cannot sign" in browser.get("site.desk").text
+
+
+def test_its_letter_about_a_missed_milestone_names_who_can_open_it_again(
+    app, browser, session, make, cohort, company, founder, team, colleague
+):
+    other = make.Organisation()
+    stranger = make.colleague(other)
+    for organisation in (other, company):
+        place = make.Participation(cohort=cohort, organisation=organisation, state="active")
+        milestone = make.Milestone(participation=place, due_on=days(-10).date())
+    session.commit()
+    with app.app_context():
+        jobs.miss_milestones()
+    browser.sign_in(team)
+    assert "Open again" not in browser.get("programmes.milestone", id=milestone.id).main.text
+    browser.sign_in(colleague)
+    browser.press("programmes.milestone", "Open again", id=milestone.id)
+    texts = {each.person_id: each.text for each in session.scalars(select(OutgoingMail))}
+    assert "Talk to Ingrid Vik" in texts[stranger.id]
+    assert "Talk to the programme team" in texts[founder.id]
