@@ -1,6 +1,7 @@
 """What people are written about votes."""
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from datetime import datetime
 
 from portal.core.wording import N_, Bilingual, Sentence
@@ -121,18 +122,23 @@ def result_letters(ballot: Ballot, people: Iterable[Person]) -> list[Letter]:
 
 
 def cancellation_letters(ballot: Ballot, people: Iterable[Person]) -> list[Letter]:
-    """Tell those who may vote that a vote is cancelled, and why."""
+    """Tell those who may vote that a vote is cancelled, and why.
+
+    One that never opened gets no button: who has lapsed since the record day cannot see its page.
+    """
     values = {"title": Bilingual.of(ballot, "title"), "reason": ballot.cancel_reason}
     text = N_("The vote on “%(title)s” is cancelled. Votes that were cast count for nothing.")
-    if ballot.total_votes is None:
+    has_opened = ballot.total_votes is not None
+    if not has_opened:
         text = N_("The vote on “%(title)s” is cancelled. It had not opened yet.")
-    return letters(
+    written = letters(
         ballot,
         people,
         subject=Sentence(N_("Cancelled: the vote on “%(title)s”"), values),
         paragraphs=(Sentence(text, values), Sentence(N_("Why: %(reason)s"), values)),
         why=WAS_CONCERNED,
     )
+    return written if has_opened else [replace(each, button=None) for each in written]
 
 
 def named_deputy(ballot: Ballot, organisation_name: str, person: Person) -> Letter:

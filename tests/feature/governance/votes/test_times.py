@@ -17,6 +17,7 @@ from portal.models import (
     BodyKind,
     Job,
     Membership,
+    MembershipPeriod,
     OutgoingMail,
 )
 from portal.platform import jobs as platform_jobs, mail
@@ -196,6 +197,27 @@ def test_who_may_vote_is_told_once_why_a_vote_is_cancelled(
     all_mails = session.scalars(select(OutgoingMail)).all()
     assert sorted(row.recipient for row in all_mails) == ["both@example.org", "other@example.org"]
     assert all("A clause is wrong." in row.text for row in all_mails)
+    assert all((f"/votes/{ballot.id}" in row.text) is (state == "open") for row in all_mails)
+
+
+def test_who_has_lapsed_is_not_sent_to_a_cancelled_vote_that_never_opened(
+    app, browser, session, make
+):
+    reader = make.colleague(make.voting_member())
+    make.MembershipTerms(grace_days=0)
+    session.scalars(select(MembershipPeriod)).one().to_on = days(-2).date()
+    ballot = make.ballot(record_on=days(-3).date(), opens_at=days(2))
+    browser.sign_in(make.staff("membership"))
+    browser.fill("governance.cancel_ballot", {"reason": "A clause is wrong."}, id=ballot.id)
+    arguments = session.scalar(select(Job.arguments).filter_by(name="ballots.tell_cancelled"))
+    session.rollback()
+    with app.app_context():
+        jobs.announce_cancellation(**arguments)
+    browser.sign_in(reader)
+    browser.get("governance.ballot", id=ballot.id, expect=404)
+    letter = session.scalars(select(OutgoingMail).filter_by(person_id=reader.id)).one()
+    assert "A clause is wrong." in letter.text
+    assert f"/votes/{ballot.id}" not in letter.text
 
 
 @pytest.mark.both_databases
