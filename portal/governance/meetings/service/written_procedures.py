@@ -184,6 +184,8 @@ def readmit_voter(recusal: WrittenAnswer, *, actor: Actor, now: datetime) -> Non
     lock(procedure)
     if procedure.state is not WrittenState.OPEN or not rules.written_is_open(procedure, now=now):
         raise Refused(OVER)
+    if all(seat.person_id != recusal.seat.person_id for seat in queries.voters(procedure, now=now)):
+        raise Refused(NO_VOTE)
     people = recipients_among({recusal.seat.person_id})
     mail.queue(*letters.readmission_letters(procedure, people, now=now))
     db.session.delete(recusal)

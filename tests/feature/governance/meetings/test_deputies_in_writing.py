@@ -199,3 +199,18 @@ def test_the_deputy_entered_first_answers_though_the_other_sat_there_long_ago(
     make.BodySeat(body=board, person=tor, deputy_of=per, created_at=days(-5))
     leave(browser, per)
     assert "Liv Aas" in names(browser, kari, make.WrittenProcedure(body=board, closes_at=days(3)))
+
+
+def test_who_stepped_out_and_has_left_since_is_not_asked_to_answer(
+    browser, kari, elect, mails, propose
+):
+    seat = elect("Per Dahl")
+    poll = propose()
+    answer(browser, seat.person, poll, "stepped_out")
+    leave(browser, seat)
+    mails()
+    browser.sign_in(kari)
+    where = {"id": poll.id, "person_id": seat.person_id}
+    page = browser.send("governance.let_back_in_writing", expect=409, **where)
+    assert "Only those who have a vote" in page.text
+    assert not mails()
