@@ -16,6 +16,7 @@ from portal.models import (
     StrategyState,
 )
 from tests.factories.members import today
+from tests.support.browser import data_to_submit
 
 REASON = {"reason": "The board adopted the other draft."}
 
@@ -267,3 +268,16 @@ def test_a_review_goes_to_no_version_that_was_not_in_force_that_year(
     make.Strategy(state="mistaken", mistake="Never adopted.", first_year=year)
     office.fill("governance.write_review", {"text_en": "Done.", "year": str(year)}, id=wrong.id)
     assert session.scalars(select(StrategyReview)).one().strategy is wrong
+
+
+def test_nobody_is_sent_to_an_action_that_is_in_a_draft_again(office, session, make, wrong):
+    [action] = wrong.aims[0].actions
+    owner = make.staff("editor")
+    form = office.get("governance.hand_over_strategy_action", id=action.id).main.form
+    office.fill("governance.take_back_adoption", REASON, id=wrong.id)
+    chosen = data_to_submit(form) | {"owner_id": str(owner.id)}
+    office.send("governance.hand_over_strategy_action", chosen, id=action.id)
+    assert action.owner == owner
+    office.sign_in(owner)
+    office.get("governance.strategy_action", id=action.id, expect=404)
+    assert session.scalars(select(OutgoingMail.subject)).all() == []

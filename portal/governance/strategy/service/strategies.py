@@ -353,8 +353,7 @@ def notify_owners(action: StrategyAction, former_id: UUID, *, actor: Actor, now:
     still_here = select(Person).where(Person.id != actor.id, ~has_left(now=now))
     if owner := db.session.scalar(still_here.filter_by(id=action.owner_id)):
         mail.queue(mails.handed_over(action, owner))
-    in_force = action.aim.strategy.state in queries.ONCE_IN_FORCE
-    if in_force and (former := db.session.scalar(still_here.filter_by(id=former_id))):
+    if former := db.session.scalar(still_here.filter_by(id=former_id)):
         mail.queue_to_notified(mails.taken_over(action, former))
 
 
@@ -420,7 +419,7 @@ def hand_over(action: StrategyAction, owner_id: UUID, *, actor: Actor, now: date
     for each in (action, *db.session.scalars(in_drafts)):  # or adopting a draft would undo it
         each.owner_id = owner_id
     audit.record(StrategyAuditAction.HANDED_OVER, action, actor=actor, now=now)
-    if state is not StrategyState.REPLACED:
+    if state is StrategyState.ADOPTED:  # a later version tells its owners once it is adopted
         notify_owners(action, former_id, actor=actor, now=now)
 
 
