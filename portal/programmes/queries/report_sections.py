@@ -244,10 +244,8 @@ def hours(programme: Programme, period: ReportPeriod) -> ReportSection:
         .where(MentorSession.starts_at >= first, MentorSession.starts_at < after)
         .order_by(MentorSession.starts_at, MentorSession.id)
     ).all()  # fmt: skip
-    both = [row for row in sessions if row.mentor_confirmed_at and row.company_confirmed_at]
-    # What staff settled has their reason; the two sides did not confirm that.
-    both = [row for row in both if row.mentor_said == row.company_said and not row.reason]
-    one = [row for row in sessions if row not in both]
+    both = [row for row in sessions if is_confirmed_by_both(row)]
+    one = [row for row in sessions if not is_confirmed_by_both(row)]
     numbers = []
     for key, rows in (("hours.confirmed", both), ("hours.by_one", one)):
         minutes: Counter[str] = Counter()
@@ -260,7 +258,7 @@ def hours(programme: Programme, period: ReportPeriod) -> ReportSection:
     listed = [
         (
             row.display_name, row.name, write_day(row.starts_at), row.minutes / 60,
-            "both" if row in both else "one",
+            "both" if is_confirmed_by_both(row) else "one",
         )
         for row in sessions
     ]  # fmt: skip
@@ -268,6 +266,12 @@ def hours(programme: Programme, period: ReportPeriod) -> ReportSection:
     return ReportSection(
         key="hours", numbers=numbers, columns=columns, rows=listed, records=ids_of(sessions)
     )
+
+
+def is_confirmed_by_both(hour: ResultRow) -> bool:
+    """Tell whether both sides confirmed an hour. One that staff settled has their reason."""
+    has_both = hour.mentor_confirmed_at and hour.company_confirmed_at
+    return bool(has_both and hour.mentor_said == hour.company_said and not hour.reason)
 
 
 def is_planned_anew() -> ColumnElement[bool]:
