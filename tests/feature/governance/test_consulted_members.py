@@ -55,6 +55,16 @@ def test_a_title_that_is_needed_is_not_called_optional(browser, make):
     assert "One language is enough" in page.text
 
 
+@pytest.mark.parametrize(("days", "is_warned"), [(0, True), (1, False)])
+def test_who_edits_an_open_one_reads_that_another_last_day_is_not_announced(
+    browser, make, days, is_warned
+):
+    consultation = make.Consultation(opens_on=today() + timedelta(days=days))
+    browser.sign_in(make.staff("membership"))
+    page = browser.get("governance.edit_consultation", id=consultation.id)
+    assert ("tell them yourself" in page.text) is is_warned
+
+
 def test_members_stay_asked_once_it_has_opened(browser, make):
     consultation = make.Consultation(opens_on=today(), bodies=[make.Body()])
     browser.sign_in(make.staff("membership"))

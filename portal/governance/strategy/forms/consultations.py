@@ -13,6 +13,7 @@ from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.core.errors import require_found
 from portal.core.wording import Bilingual
+from portal.governance.strategy import rules
 from portal.governance.strategy.forms.texts import LINE, TextsForm
 from portal.governance.strategy.queries import (
     consultations as queries,
@@ -36,7 +37,7 @@ from portal.models import (
     GovernanceAudience,
     ThoughtOutcome,
 )
-from portal.platform.auth.who import current_actor
+from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import in_order, localized_text
 from portal.web.forms.choices import as_optional_id
 from portal.web.forms.fields import (
@@ -55,6 +56,7 @@ from portal.web.forms.words import WordField, choices
 
 #: So many options a choice has at most.
 MOST_OPTIONS = 12
+DAY_IS_KNOWN = _("Those who are asked count on this day. If you change it, tell them yourself.")
 
 
 class ConsultationForm(TextsForm):
@@ -98,6 +100,8 @@ class ConsultationForm(TextsForm):
         ]
         if not form.is_submitted():
             form.bodies.data = [body.id for body in current_bodies]
+        if subjects and rules.has_opened(subjects[0], now=request_time()):
+            form.closes_on.description = DAY_IS_KNOWN
         return form
 
     def validate_closes_on(self, field: DayField) -> None:
