@@ -64,10 +64,13 @@ def registered_groups() -> Iterator[RegisteredGroup]:
         )
     }
     owned = {link.child for link in links}
-    for group in groups:
+    place_of = {number: place for place, group in enumerate(groups) for number in group}
+    links_by_group: list[list[CompanyGroupLink]] = [[] for _group in groups]
+    for link in links:
+        links_by_group[place_of[link.parent]].append(link)
+    for group, group_links in zip(groups, links_by_group, strict=True):
         members = sorted(group & ours.keys(), key=lambda number: (number in owned, number))
         if len(members) > 1:
-            group_links = [link for link in links if link.parent in group]
             yield RegisteredGroup(
                 organisations=[ours[number] for number in members],
                 since={
@@ -117,22 +120,28 @@ def stakes_between(one: str, other: str, links: Sequence[CompanyGroupLink]) -> s
 
 def together_since(two: Collection[str], links: Iterable[CompanyGroupLink]) -> date | None:
     """Return since when two companies are in one group, or None if the register has no date."""
-    links_so_far: list[CompanyGroupLink] = []
+    group_of: dict[str, set[str]] = {}
     for link in sorted(links, key=lambda each: each.since_on or date.min):
-        links_so_far.append(link)
-        if any(group.issuperset(two) for group in group_numbers(links_so_far)):
+        if join_groups(group_of, link.parent, link.child).issuperset(two):
             return link.since_on
     return None
 
 
 def connected_groups(links: Sequence[tuple[str, str]]) -> Sequence[set[str]]:
     """Return the groups of companies that the links connect."""
-    groups: list[set[str]] = []
-    for link in links:
-        touched = [group for group in groups if group & set(link)]
-        groups = [group for group in groups if group not in touched]
-        groups.append(set(link).union(*touched))
-    return groups
+    group_of: dict[str, set[str]] = {}
+    for one, other in links:
+        join_groups(group_of, one, other)
+    return list({id(group): group for group in group_of.values()}.values())
+
+
+def join_groups(group_of: dict[str, set[str]], one: str, other: str) -> set[str]:
+    """Make one group of those of two companies, and return it."""
+    smaller, larger = sorted((group_of.setdefault(each, {each}) for each in (one, other)), key=len)
+    if smaller is not larger:
+        larger.update(smaller)
+        group_of.update(dict.fromkeys(smaller, larger))
+    return larger
 
 
 def unregistered_links() -> Sequence[ControlLink]:
@@ -184,7 +193,8 @@ def with_successors(groups: Sequence[set[str]]) -> Sequence[set[str]]:
 
 def is_within(groups: Iterable[set[str]], link: ControlLink) -> bool:
     """Tell whether both companies of a link are in one group."""
-    return any({link.parent.number, link.child.number} <= group for group in groups)
+    both = {link.parent.number, link.child.number}
+    return any(both <= group for group in groups)
 
 
 def may_have_ended() -> ColumnElement[bool]:

@@ -1,6 +1,6 @@
 """Which links of the register of groups mean control."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
@@ -40,3 +40,14 @@ def test_each_company_belongs_to_a_group_from_a_day_of_its_own():
     ]
     since = {each: together_since({"top", each}, links) for each in ("old", "new", "undated")}
     assert since == {"old": date(2021, 3, 1), "new": date(2025, 9, 1), "undated": None}
+
+
+def test_a_large_group_is_one_from_the_day_of_its_last_link():
+    pairs = [(str(number), str(number + 1)) for start in (0, 1) for number in range(start, 999, 2)]
+    first = date(2020, 1, 1)
+    links = [
+        CompanyGroupLink(parent=parent, child=child, since_on=first + timedelta(days=days))
+        for days, (parent, child) in enumerate(pairs)
+    ]
+    assert [len(group) for group in connected_groups(pairs * 2)] == [1_000]
+    assert together_since({"0", "999"}, links) == links[-1].since_on
