@@ -4,7 +4,7 @@ import json
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
-from itertools import combinations, zip_longest
+from itertools import combinations, permutations, zip_longest
 from typing import Any
 
 #: The fewest companies that a disclosed total, or a difference of totals, may cover.
@@ -135,29 +135,58 @@ def is_few_missing(number: ReportNumber) -> bool:
     return 0 < number.asked - len(number.who) < FEWEST
 
 
+@dataclass(frozen=True)
+class EarlierTotal:
+    """A total beside a new one: which of that one's companies it `lacks`, and its `extra` ones."""
+
+    shares: Shares
+    lacks: set[str]
+    extra: set[str]
+
+
 def differences(new: Shares, earlier: Sequence[Shares]) -> Iterator[Collection[str]]:
-    """Yield the companies that differ between a total and each earlier one, and two together."""
-    for one in earlier:
-        yield differing_companies(new, one)
-    for one, other in combinations(earlier, 2):
-        yield differing_companies(new, add_shares(one, other))
-        yield differing_companies(add_shares(new, one), other)
-        yield differing_companies(add_shares(new, other), one)
+    """Yield the companies that differ between a total and each earlier one, and two together.
+
+    The pairs are many, so none is compared any further once `FEWEST` companies differ.
+    """
+    for shares in earlier:
+        yield differing_companies(new, shares)
+    totals = [EarlierTotal(each, new.keys() - each, each.keys() - new) for each in earlier]
+    adds_up = any(isinstance(share, int) for each in (new, *earlier) for share in each.values())
+    # Two earlier totals as the parts of the new one.
+    for one, other in combinations([each for each in totals if len(each.extra) < FEWEST], 2):
+        apart = (one.lacks & other.lacks) | one.extra | other.extra
+        yield with_unequal_sums(apart, new, one.shares, other.shares) if adds_up else apart
+    # The new total and an earlier one as the parts of another.
+    for whole, part in permutations(totals, 2):
+        if len(whole.lacks) < FEWEST:
+            apart = whole.lacks | (whole.extra ^ part.extra)
+            yield with_unequal_sums(apart, whole.shares, new, part.shares) if adds_up else apart
 
 
-def add_shares(one: Shares, other: Shares) -> Shares:
-    """Add two totals up. Figures do not add up, nor do shares that no report says."""
-    both = {id: (one.get(id, 0), other.get(id, 0)) for id in (*one, *other)}
-    return {
-        id: sum(shares) if all(isinstance(each, int) for each in shares) else None
-        for id, shares in both.items()
-    }
+def with_unequal_sums(apart: set[str], whole: Shares, one: Shares, other: Shares) -> set[str]:
+    """Add companies whose shares of two totals do not add up to that of a third, up to `FEWEST`.
+
+    Figures do not add up, nor do shares that no report says.
+    """
+    found = set(apart)
+    for id, share in whole.items():
+        if len(found) >= FEWEST:
+            break
+        first, second = one.get(id, 0), other.get(id, 0)
+        is_known = share is not None and isinstance(first, int) and isinstance(second, int)
+        if is_known and share != first + second:
+            found.add(id)
+    return found
 
 
 def follow_merges(disclosed: Mapping[str, list[Shares]], merged: Mapping[str, str]) -> None:
     """File what was disclosed under the companies that were kept, or each would count as two."""
     for totals in disclosed.values():
-        totals[:] = [joint_shares(shares, merged) for shares in totals]
+        totals[:] = [
+            shares if merged.keys().isdisjoint(shares) else joint_shares(shares, merged)
+            for shares in totals
+        ]
 
 
 def joint_shares(shares: Shares, merged: Mapping[str, str]) -> Shares:

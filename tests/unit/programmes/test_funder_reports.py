@@ -57,6 +57,20 @@ def test_a_half_is_not_told_where_the_whole_came_before_the_other_half():
     assert not is_disclosed(number(second), [first | second | {"h": 1}, first])
 
 
+@pytest.mark.parametrize(("more", "told"), [(0, True), (1, False), (2, False), (3, True)])
+@pytest.mark.parametrize("last", ["spring", "autumn", "year"])
+def test_among_many_reports_two_halves_and_their_year_leave_nobody_alone(last, more, told):
+    companies = [str(each) for each in range(200)]
+    totals = {
+        "spring": dict.fromkeys(companies, 60),
+        "autumn": dict.fromkeys(companies, 90),
+        "year": dict.fromkeys(companies, 150) | dict.fromkeys(companies[200 - more :], 180),
+    }
+    others = [dict.fromkeys(companies, 1_000 * each) for each in range(1, 40)]
+    new = totals.pop(last)
+    assert is_disclosed(number(new), [*others, *totals.values()]) is told
+
+
 def test_of_a_figure_it_is_not_told_that_one_or_two_companies_are_missing():
     missing = [
         is_few_missing(number({"a": 1, "b": 1, "c": 1}, asked=asked)) for asked in range(3, 7)
