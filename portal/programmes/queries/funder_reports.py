@@ -30,9 +30,8 @@ from portal.programmes.queries.report_sections import came_with_a_place
 from portal.programmes.rules.funder_reports import (
     ReportSection,
     Shares,
-    disclosed_keys,
+    add_disclosed,
     follow_merges,
-    is_start_disclosed,
 )
 
 
@@ -111,17 +110,9 @@ def disclosed_before(report: FunderReport) -> Mapping[str, Sequence[Shares]]:
     )
     if report.handed_over_at:
         statement = statement.where(FunderReport.handed_over_at < report.handed_over_at)
-    disclosed: dict[str, list[Shares]] = defaultdict(list)
+    disclosed: defaultdict[str, list[Shares]] = defaultdict(list)
     for content in db.session.scalars(statement.order_by(FunderReport.handed_over_at)):
-        follow_merges(disclosed, content.get("merged", {}))
-        for section in map(ReportSection.of, content["sections"]):
-            keys = disclosed_keys(section.numbers, disclosed)
-            for number in section.numbers:
-                if number.who and number.key in keys:
-                    disclosed[number.key].append(number.who)
-                    disclosed[number.closed_key].append(dict.fromkeys(number.closed))
-                    if number.before is not None and is_start_disclosed(number, disclosed):
-                        disclosed[number.start.key].append(number.start.who)
+        add_disclosed(disclosed, content)
     follow_merges(disclosed, report.content.get("merged", {}))
     return disclosed
 

@@ -248,6 +248,19 @@ def disclosed_keys(
     return disclosed | {each.key for each in numbers if each.public}
 
 
+def add_disclosed(disclosed: defaultdict[str, list[Shares]], content: Mapping[str, Any]) -> None:
+    """Add what funders read in a report to what they had read before it."""
+    follow_merges(disclosed, content.get("merged", {}))
+    for section in map(ReportSection.of, content["sections"]):
+        keys = disclosed_keys(section.numbers, disclosed)
+        for number in section.numbers:
+            if number.who and number.key in keys:
+                disclosed[number.key].append(number.who)
+                disclosed[number.closed_key].append(dict.fromkeys(number.closed))
+                if number.before is not None and is_start_disclosed(number, disclosed):
+                    disclosed[number.start.key].append(number.start.who)
+
+
 def part_to_withhold(parts: Sequence[ReportNumber], disclosed: Collection[str]) -> set[str]:
     """Return the key of the smallest part if all are disclosed, else none."""
     if not parts or any(each.key not in disclosed for each in parts):

@@ -1,5 +1,6 @@
 """Reports to funders: made by the worker section by section; what is handed over stays as it is."""
 
+from collections import defaultdict, deque
 from collections.abc import Mapping
 from datetime import date, datetime
 from uuid import UUID
@@ -33,8 +34,11 @@ from portal.programmes.queries.report_gaps import (
 from portal.programmes.queries.report_sections import SECTIONS, ReportPeriod, in_both_languages
 from portal.programmes.rules.funder_reports import (
     ReportSection,
+    Shares,
+    add_disclosed,
     changed_lists,
     changed_numbers,
+    follow_merges,
     sections_with_withheld_changes,
     with_disclosure,
 )
@@ -187,10 +191,17 @@ def renew_comparison(report: FunderReport, *, now: datetime) -> None:
 
 def freeze_disclosure(*, now: datetime) -> None:
     """Store which totals funders read: the shares that decide it go with any report's lists."""
-    for report in queries.handed_over():
+    reports = queries.handed_over()
+    waiting = deque(reports)
+    disclosed: defaultdict[str, list[Shares]] = defaultdict(list)
+    for report in reports:
         if report.content.get("disclosure_frozen"):
             continue
-        earlier = queries.disclosed_before(report)
+        # Of reports that were handed over at one moment, none came before another.
+        while waiting[0].handed_over_at != report.handed_over_at:
+            add_disclosed(disclosed, waiting.popleft().content)
+        earlier = {key: [*totals] for key, totals in disclosed.items()}
+        follow_merges(earlier, report.content.get("merged", {}))
         stored = map(ReportSection.of, report.content["sections"])
         sections = [with_disclosure(each, earlier).as_dict() for each in stored]
         report.content = report.content | {"sections": sections, "disclosure_frozen": True}
