@@ -6,6 +6,7 @@ from flask.cli import with_appcontext
 from portal.cli import schema
 from portal.core import clock
 from portal.extensions import db
+from portal.members.batch_jobs import batch_transaction
 from portal.members.privacy import retention_runs
 from portal.members.privacy.retention import batches, rules
 from portal.models import PORTAL, RetentionRun
@@ -47,7 +48,7 @@ def clear_in_batches(keys: list[str]) -> dict[str, dict[str, int]]:
         id = row.id
     more = True
     while more:
-        with transaction():
+        with batch_transaction():
             more = retention_runs.clear_next_batch(id, now=clock.now())
     with transaction(writing=False):
         return dict(db.session.get_one(RetentionRun, id).tallies)

@@ -271,6 +271,16 @@ def test_who_was_silent_for_two_years_is_asked_and_made_nameless_after_sixty_day
     assert how_many(session, EmailAddress, EmailAddress.person_id == back.id) == 2
 
 
+def test_the_silent_are_made_nameless_each_in_a_transaction_of_their_own(app, session, make):
+    for person in make.Person.create_batch(2, created_at=ago(1000)):
+        session.add(Reminder(subject_id=person.id, rule="privacy.dormant", sent_at=ago(61)))
+    session.commit()
+    rule = rules_retention.BY_KEY["dormant_unanswered"]
+    for cleared in (1, 1, 0):
+        with app.app_context(), transaction():
+            assert batches.clear_batch(rule, now=clock.now()) == cleared
+
+
 def test_who_was_asked_is_not_asked_again_because_somebody_else_is(app, session, make):
     for _each in range(3):
         make.Person(created_at=ago(1000))
