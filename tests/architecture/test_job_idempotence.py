@@ -40,6 +40,9 @@ ASKED: dict[str, dict[str, Any]] = {
     "body_meetings.call_newcomer": {"seat": "{council_seat}"},
     "body_meetings.write": {"meeting": "{assembly_meeting}", "news": "called", "version": 1},
     "consultations.tell": {"consultation": "{consultation_answered}"},
+    "consultations.write_again": {
+        "response_ids": ["{consultation_response_answered}"], "news": "struck", "key": KEY,
+    },
     "events.tell": {"event": "{fair}", "rule": "moved:1"},
     "files.discard": {"key": "organisation/discarded"},
     "mail.send": {"mail": "{letter}"},

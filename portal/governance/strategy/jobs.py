@@ -7,7 +7,7 @@ from portal.core import clock
 from portal.extensions import db
 from portal.governance.strategy import rules
 from portal.governance.strategy.queries import consultations as queries
-from portal.governance.strategy.service import consultations, responses
+from portal.governance.strategy.service import consultations, later_letters, responses
 from portal.governance.strategy.service.consultations import TELL
 from portal.models import Consultation
 from portal.platform import jobs
@@ -68,3 +68,10 @@ def notify_contributors(consultation: str) -> None:
     with transaction(writing=False):
         due = queries.responses_to_notify(UUID(consultation))
     jobs.for_each(due, lambda id: responses.notify_contributors(queries.any_response(id), now=now))
+
+
+@jobs.job(later_letters.WRITE)
+def write_again(response_ids: list[str], *, news: str, key: str) -> None:
+    """Tell those who gave thoughts what has changed since they heard what became of them."""
+    now, ids = clock.now(), map(UUID, response_ids)
+    jobs.for_each(ids, lambda id: later_letters.write_once(id, news=news, key=key, now=now))

@@ -15,6 +15,7 @@ from portal.models import (
     StrategyReview,
     StrategyState,
 )
+from portal.platform import jobs
 from tests.factories.members import today
 from tests.support.browser import data_to_submit
 
@@ -140,7 +141,7 @@ def test_the_first_strategy_can_be_entered_again(office, session, make):
 
 
 def test_whoever_was_told_of_their_thought_gets_one_correction(
-    office, session, make, former, wrong
+    app, office, session, make, former, wrong
 ):
     fjord = make.Organisation(display_name="Fjord Media")
     make.MembershipPeriod(membership=make.Membership(organisation=fjord))
@@ -157,6 +158,10 @@ def test_whoever_was_told_of_their_thought_gets_one_correction(
     earlier = make.StrategyAction(aim=former.aims[0], owner=action.owner)
     make.ConsultationAnswer(response=voice, action=earlier, outcome="taken_up")
     office.fill("governance.take_back_adoption", REASON, id=wrong.id)
+    assert session.scalars(select(OutgoingMail)).all() == []
+    session.commit()
+    with app.app_context():
+        jobs.drain()
     [letter] = session.scalars(select(OutgoingMail))
     assert letter.recipient == "kari@fjord.example"
     assert letter.subject == "A correction about your thoughts: What should we do next?"

@@ -49,16 +49,19 @@ def published(app, session, office, consultation, thoughts):
     return thoughts
 
 
-def news(session):
+def news(app, session):
+    session.commit()
+    with app.app_context():
+        jobs.drain()
     letters = select(OutgoingMail).where(OutgoingMail.subject.startswith("News about your"))
     return session.scalars(letters).all()
 
 
-def test_the_other_thoughts_reach_the_resolution(office, session, make, draft, published):
+def test_the_other_thoughts_reach_the_resolution(app, office, session, make, draft, published):
     rooms, sauna = published
     office.press("governance.strategy_version", "Let it be read", id=draft.id)
     office.press("governance.strategy_action", "Remove", id=sauna.action_id)
-    [letter] = news(session)
+    [letter] = news(app, session)
     assert str(sauna.response_id) in letter.text
     resolution = make.Resolution(number="2099-8", decided_on=days(0).date())
     office.fill("governance.adopt_strategy", {"resolution_id": str(resolution.id)}, id=draft.id)
@@ -72,17 +75,32 @@ def test_the_other_thoughts_reach_the_resolution(office, session, make, draft, p
 
 
 @pytest.mark.parametrize("endpoint", ["remove_aim", "discard_strategy"])
-def test_thoughts_in_the_actions_of_an_aim_go_with_it(office, session, draft, published, endpoint):
+def test_thoughts_in_the_actions_of_an_aim_go_with_it(
+    app, office, session, draft, published, endpoint
+):
     id = draft.aims[0].id if endpoint == "remove_aim" else draft.id
     office.send(f"governance.{endpoint}", id=id)
     assert [(each.action_id, bool(each.struck_at)) for each in published] == [(None, True)] * 2
-    assert len(news(session)) == 2
+    assert len(news(app, session)) == 2
 
 
-def test_an_unpublished_thought_holds_its_action_until_it_is_taken_back(office, session, thoughts):
+def test_an_unpublished_thought_holds_its_action_until_it_is_taken_back(
+    app, office, session, thoughts
+):
     _rooms, sauna = thoughts
     refused = office.send("governance.remove_strategy_action", id=sauna.action_id, expect=409)
     assert "Let them go elsewhere first" in refused.text
     sauna.response.sent_at = None
     office.send("governance.remove_strategy_action", id=sauna.action_id)
-    assert (sauna.action_id, sauna.struck_at, news(session)) == (None, None, [])
+    assert (sauna.action_id, sauna.struck_at, news(app, session)) == (None, None, [])
+
+
+def test_each_part_that_is_struck_is_news_of_its_own(app, office, session, make, published):
+    rooms, sauna = published
+    question = make.ConsultationQuestion(consultation=rooms.response.consultation)
+    make.ConsultationAnswer(
+        response=rooms.response, question=question, outcome="taken_up", action=sauna.action
+    )
+    for id in (rooms.action_id, sauna.action_id):
+        office.send("governance.remove_strategy_action", id=id)
+    assert sum(str(rooms.response_id) in letter.text for letter in news(app, session)) == 2

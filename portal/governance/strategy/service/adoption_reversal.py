@@ -9,7 +9,7 @@ from portal.extensions import db
 from portal.governance.strategy.audit_actions import StrategyAuditAction
 from portal.governance.strategy.queries import strategies as queries
 from portal.governance.strategy.queries.consultations import notified_responses
-from portal.governance.strategy.service import responses
+from portal.governance.strategy.service import later_letters
 from portal.governance.strategy.service.strategies import (
     StrategyTerms,
     copy_aim,
@@ -47,8 +47,7 @@ def take_back_adoption(strategy: Strategy, reason: str, *, actor: Actor, now: da
         again = AuditContext(step=STRATEGY.undo("replace", former, "adopted", actor=actor))
         audit.record(StrategyAuditAction.RESTORED, former, actor=actor, now=now, about=again)
         notify_new_owners(strategy, former, actor=actor, now=now)
-    for response in notified_responses(strategy):
-        responses.correct_outcome_letters(response, now=now)
+    later_letters.write_later(notified_responses(strategy), later_letters.CORRECTED)
 
 
 def why_final(strategy: Strategy) -> Sentence | None:

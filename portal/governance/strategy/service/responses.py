@@ -297,3 +297,9 @@ def correct_outcome_letters(response: ConsultationResponse, *, now: datetime) ->
     """Tell who gave thoughts that what they went into is not adopted after all."""
     people = recipients_of(response, now=now)
     mail.queue(*(mails.correction_letter(response, person) for person in people))
+
+
+def notify_of_struck(response: ConsultationResponse, *, now: datetime) -> None:
+    """Tell who gave thoughts that what one of them went into has left the draft."""
+    people = recipients_of(response, now=now)
+    mail.queue(*(mails.thought_struck(response, person) for person in people))

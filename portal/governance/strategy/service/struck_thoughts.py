@@ -9,10 +9,8 @@ from sqlalchemy.orm import selectinload
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.governance.strategy import mails
-from portal.governance.strategy.service.responses import recipients_of
+from portal.governance.strategy.service import later_letters
 from portal.models import ConsultationAnswer, ConsultationState, StrategyAction, StrategyAim
-from portal.platform import mail
 
 IN_USE = Sentence(N_("Thoughts from a consultation went into this. Let them go elsewhere first."))
 
@@ -32,10 +30,7 @@ def strike_thoughts(
     for thought in thoughts:
         thought.aim_id = thought.action_id = None
         thought.struck_at = now if thought.response.sent_at else None
-    for response in responses:
-        if response.told_at:
-            people = recipients_of(response, now=now)
-            mail.queue(*(mails.thought_struck(response, person) for person in people))
+    later_letters.write_later((each for each in responses if each.told_at), later_letters.STRUCK)
 
 
 def thoughts_in(
