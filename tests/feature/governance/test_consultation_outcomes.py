@@ -178,6 +178,27 @@ def test_who_binds_the_company_hears_of_a_thought_whose_author_has_left(
     assert session.scalars(select(OutgoingMail.recipient)).all() == [boss.email]
 
 
+@pytest.mark.parametrize("part", ["aim", "action"])
+@pytest.mark.parametrize(("state", "is_named"), [("adopted", True), ("draft", False)])
+def test_the_letter_names_where_a_thought_went_if_its_reader_may_see_that(
+    app, session, make, part, state, is_named
+):
+    response = make.ConsultationResponse(
+        consultation__state="answered", organisation=make.voting_member(), sent_at=days(-3)
+    )
+    response.author = make.colleague(response.organisation)
+    strategy = make.Strategy() if is_named else make.Strategy(state=state, resolution=None)
+    aim = make.StrategyAim(strategy=strategy, title_en="Quiet rooms")
+    into = aim if part == "aim" else make.StrategyAction(aim=aim, title_en="Quiet rooms")
+    question = make.ConsultationQuestion(consultation=response.consultation)
+    make.ConsultationAnswer(response=response, question=question, outcome="partly", **{part: into})
+    id = str(response.consultation_id)
+    session.commit()
+    with app.app_context():
+        consultation_jobs.notify_contributors(id)
+    assert ("Quiet rooms" in session.scalars(select(OutgoingMail.text)).one()) is is_named
+
+
 def test_once_it_is_closed_a_company_reads_what_it_chose(browser, make):
     consultation, thought = answered_thought(make)
     options = [{"en": "Oslo", "nb": "Oslo"}, {"en": "Abroad", "nb": "Utlandet"}]

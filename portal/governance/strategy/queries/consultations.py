@@ -384,6 +384,13 @@ def strategies_from(consultation: Consultation, *, actor: Actor | None) -> Seque
     return db.session.scalars(loaded.order_by(Strategy.number).limit(MOST_PARTS)).all()
 
 
+def strategies_of_response(response: ConsultationResponse, *, actor: Actor) -> Sequence[Strategy]:
+    """Return the versions that the thoughts of one response went into, if somebody reads them."""
+    aims = (each.action.aim if each.action else each.aim for each in response.answers)
+    went = Strategy.id.in_({aim.strategy_id for aim in aims if aim})
+    return db.session.scalars(Strategy.visible_to(actor).where(went)).all()
+
+
 def parts_to_choose() -> Sequence[StrategyAim]:
     """Return the aims, with their actions, that a thought can have gone into.
 

@@ -289,7 +289,7 @@ def notify_contributors(response: ConsultationResponse, *, now: datetime) -> Non
         response.told_at = now
         for person in recipients_of(response, now=now):
             reader = actor_of(person, now=now)
-            readable = queries.strategies_from(response.consultation, actor=reader)
+            readable = queries.strategies_of_response(response, actor=reader)
             mail.queue(mails.thoughts_answered(response, person, readable=readable))
 
 
