@@ -1,6 +1,7 @@
 """What people write with a few marks, for places that show no HTML: documents and plain text."""
 
 from collections.abc import Iterator
+from functools import lru_cache
 from typing import TYPE_CHECKING, TypedDict
 
 from portal.web.markdown import reader
@@ -62,6 +63,7 @@ def read_words(paragraph: "Token") -> Iterator[TextRun]:
             yield TextRun(text=text, strong=strong > 0, emphasised=emphasis > 0)
 
 
+@lru_cache(maxsize=16)  # one text may stand in thousands of letters
 def plain_text(text: str) -> str:
     """Return a marked text without its marks; its lists and the addresses of its links stay."""
     lines, after_item = list[str](), False

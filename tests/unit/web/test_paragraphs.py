@@ -1,6 +1,7 @@
 """What people write with marks keeps its meaning in documents and in plain text."""
 
 import re
+from unittest.mock import patch
 
 import pytest
 from hypothesis import given, settings, strategies as st
@@ -50,3 +51,9 @@ def test_plain_text_has_no_marks_but_lists_and_addresses(written, shown):
 @given(st.text("aøb *_#>-`\n", max_size=60))
 def test_plain_text_has_the_letters_that_a_page_shows(text):
     assert re.findall("[aøb]", plain_text(text)) == re.findall("[aøb]", render(text).striptags())
+
+
+def test_a_text_that_goes_to_many_is_read_once():
+    with patch("portal.web.paragraphs.read_paragraphs", wraps=read_paragraphs) as read:
+        texts = {plain_text("To **all** of the assembly") for _reader in range(3)}
+    assert (texts, read.call_count) == ({"To all of the assembly"}, 1)
