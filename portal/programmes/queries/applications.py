@@ -1,6 +1,6 @@
 """What is looked up of applications: by applicants, by staff, and by the portal when time is up."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date, datetime
 from uuid import UUID
 
@@ -33,6 +33,7 @@ from portal.models import (
     Reminder,
     Reopening,
 )
+from portal.models.members.people import is_notified
 from portal.platform.auth.who import actor_of
 from portal.platform.organisations import BINDING, people_to_notify
 from portal.platform.paging import Order, PageOfRows, page
@@ -194,7 +195,8 @@ def drafts_of(call: Call) -> Sequence[Application]:
     statement = select(Application).where(
         Application.call_id == call.id, Application.state == ApplicationState.DRAFT
     )
-    return db.session.scalars(statement.order_by(Application.id)).all()
+    for_letters = (joinedload(Application.organisation), joinedload(Application.extension))
+    return db.session.scalars(statement.options(*for_letters).order_by(Application.id)).all()
 
 
 def promised_days(call: Call) -> dict[Application, date]:
@@ -204,6 +206,7 @@ def promised_days(call: Call) -> dict[Application, date]:
         select(Application, promised_on)
         .join(Application.call)
         .where(Application.call_id == call.id, Application.state.in_(waiting))
+        .options(joinedload(Application.extension))
     )
     rows = db.session.execute(statement.order_by(Application.id))
     return {application: day for application, day in rows if day}
@@ -220,6 +223,36 @@ def applicants_to_notify(
         Affiliation.role.in_(BINDING), Person.id.in_({application.lead_id, *writers} - {None})
     )
     return people_to_notify(application.organisation_id, concerned, now=now)
+
+
+def applicants_of_each(
+    applications: Collection[Application], *, now: datetime
+) -> Mapping[UUID, Sequence[Person]]:
+    """Return `applicants_to_notify` by the id of each application: one statement for all."""
+    if not applications:
+        return {}
+    companies: dict[UUID, list[tuple[Person, bool]]] = {
+        each.organisation_id: [] for each in applications
+    }
+    binds, leads = Affiliation.role.in_(BINDING), {each.lead_id for each in applications} - {None}
+    statement = (
+        select(Affiliation.organisation_id, Person, binds)
+        .join(Person, Person.id == Affiliation.person_id)
+        .where(Affiliation.organisation_id.in_(companies), Affiliation.starts_at <= now)
+        .where(or_(Affiliation.ends_at.is_(None), Affiliation.ends_at > now))
+        .where(or_(binds, Person.id.in_(leads)), *is_notified())
+        .order_by(Person.name_key, Person.id)
+    )
+    for id, person, is_binding in db.session.execute(statement):
+        companies[id].append((person, is_binding))
+    return {
+        each.id: [
+            person
+            for person, is_binding in companies[each.organisation_id]
+            if is_binding or person.id == each.lead_id
+        ]
+        for each in applications
+    }
 
 
 def may_see(id: UUID, *, actor: Actor | None) -> bool:

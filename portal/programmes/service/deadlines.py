@@ -3,17 +3,18 @@
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from datetime import datetime
+from functools import partial
 from uuid import UUID
 
 from sqlalchemy import delete, select
 
 from portal.extensions import db
 from portal.models import Application, Call, CallState, Reminder
-from portal.platform import mail
 from portal.platform.locks import lock
 from portal.programmes.mails import calls as letters
 from portal.programmes.queries import applications as queries
 from portal.programmes.rules import applications as application_rules
+from portal.programmes.service.applicant_letters import write_to_applicants
 
 
 def announce_deadline(call: Call, *, before: datetime, now: datetime) -> None:
@@ -21,9 +22,7 @@ def announce_deadline(call: Call, *, before: datetime, now: datetime) -> None:
     if call.state is not CallState.PUBLISHED or call.closes_at == before:
         return
     drafts = [draft for draft in queries.drafts_of(call) if draft.closes_at == call.closes_at]
-    for draft in drafts:
-        people = queries.applicants_to_notify(draft, now=now)
-        mail.queue(*letters.deadline_moved(draft, people, before=before))
+    write_to_applicants(drafts, partial(letters.deadline_moved, before=before), now=now)
     reset_reminders(drafts, call.closes_at, now=now)
     if call.closes_at > now + application_rules.LAST_DAY:  # unsent corrections are reminded anew
         applications = select(Application.id).where(Application.call_id == call.id)
@@ -37,11 +36,17 @@ def announcing_later_answers(call: Call, *, now: datetime) -> Iterator[None]:
     """Write to those whose promised day the block moves to a later one."""
     before = queries.promised_days(call)
     yield
-    for application, day in before.items():
-        is_later = application_rules.promised_on(application) > day
-        if is_later and not application_rules.is_promise_kept(application, day, now=now):
-            people = queries.applicants_to_notify(application, now=now)
-            mail.queue(*letters.decision_day_moved(application, people, before=day))
+    later = [
+        application
+        for application, day in before.items()
+        if application_rules.promised_on(application) > day
+        and not application_rules.is_promise_kept(application, day, now=now)
+    ]
+    write_to_applicants(
+        later,
+        lambda each, people: letters.decision_day_moved(each, people, before=before[each]),
+        now=now,
+    )
 
 
 def lock_with_deadline(application: Application) -> None:

@@ -18,6 +18,7 @@ from portal.programmes.mails import interviews as letters
 from portal.programmes.queries import interviews as queries
 from portal.programmes.queries.applications import applicants_to_notify
 from portal.programmes.queries.programmes import responsible_staff
+from portal.programmes.service.applicant_letters import write_to_applicants
 from portal.programmes.service.permissions import require_permission
 
 MOST_AT_ONCE = 50
@@ -67,9 +68,7 @@ def offer_times(stage: CallStage, series: InterviewSeries, *, actor: Actor, now:
     about = AuditContext(internal=True)
     audit.record(ProgrammeAction.TIMES_OFFERED, stage.call, actor=actor, now=now, about=about)
     if waiting and queries.free_times(waiting[0], now=now):
-        for application in waiting:
-            people = applicants_to_notify(application, now=now)
-            mail.queue(*letters.times_offered(application, people))
+        write_to_applicants(waiting, letters.times_offered, now=now)
     return added
 
 

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import datetime
+from functools import partial
 from uuid import UUID
 
 from sqlalchemy import update
@@ -21,19 +22,20 @@ from portal.models import (
     QuestionKind,
     Section,
 )
-from portal.platform import audit, mail
+from portal.platform import audit
 from portal.platform.audit import AuditContext
 from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes.audit_actions import ProgrammeAction
 from portal.programmes.mails import calls as letters
 from portal.programmes.queries import questions as queries
-from portal.programmes.queries.applications import applicants_to_notify, drafts_of
+from portal.programmes.queries.applications import drafts_of
 from portal.programmes.rules import questions as rules
 from portal.programmes.rules.answer_values import currency_of
 from portal.programmes.rules.company_facts import facts_for
 from portal.programmes.rules.conditions import asked_of_others
 from portal.programmes.service import copies, positions
+from portal.programmes.service.applicant_letters import write_to_applicants
 from portal.programmes.workflow import FORM
 
 CURRENCY_STAYS = Sentence(
@@ -250,9 +252,9 @@ def announce_questions(form: FormVersion, former: FormVersion | None, *, now: da
     changed = rules.changed_questions(before, form.questions)
     widened = asked_of_others(before, form.questions)
     questions = [each for each in form.questions if each in changed or each.key in widened]
-    for draft in drafts_of(form.call) if questions else ():
-        people = applicants_to_notify(draft, now=now)
-        mail.queue(*letters.questions_changed(draft, people, questions=questions))
+    if questions:
+        write = partial(letters.questions_changed, questions=questions)
+        write_to_applicants(drafts_of(form.call), write, now=now)
 
 
 def require_draft(form: FormVersion) -> None:

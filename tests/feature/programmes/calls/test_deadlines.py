@@ -9,6 +9,7 @@ from portal.core import clock
 from portal.models import DeadlineExtension, OutgoingMail, Reminder
 from portal.programmes import jobs
 from tests.feature.programmes.records import mails
+from tests.support.statements import recorded_statements
 
 LATER = {"closes_at": "2026-04-14T15:30"}
 SUBJECT = "“Spring intake” closes later: on Tuesday 14 April 2026 at 15:30 Oslo time"
@@ -97,3 +98,22 @@ def test_people_are_reminded_of_the_new_deadline_too(app, browser, session, make
     at(datetime(2026, 4, 13, 14, tzinfo=UTC))
     assert len(reminded()) == 2
     assert len(reminded()) == 2
+
+
+@pytest.mark.both_databases
+def test_more_applicants_are_told_with_no_more_statements(browser, session, make, draft, begun):
+    counts = []
+    for day, more in ((14, 1), (15, 1), (16, 5)):
+        for company in make.Organisation.create_batch(more):
+            make.colleague(company, "representative")
+            make.Application(call=draft, organisation=company)
+            other = make.Application(call=draft, sent=True)
+            make.colleague(other.organisation, "administrator")
+        later = {"closes_at": f"2026-04-{day}T15:30", "decision_on": f"2026-12-{day}"}
+        id = draft.id
+        session.commit()
+        with recorded_statements() as statements:
+            browser.fill("programmes.edit_call", later, id=id)
+        counts.append(len(statements))
+    assert counts[2] <= counts[1]
+    assert len(mails(session)) == 3 + 5 + 15
