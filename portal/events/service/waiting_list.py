@@ -44,6 +44,11 @@ def fill_places(event: Event, *, now: datetime) -> list[Delegate]:
     """
     for delegate in overdue_offers(event, now=now):
         end_offer(delegate, now=now)
+    return serve_waiting(event, now=now)
+
+
+def serve_waiting(event: Event, *, now: datetime) -> list[Delegate]:
+    """Offer every free place of a locked event; return who then waits longest for each ticket."""
     waiting = longest_waiting(event)
     while rules.promotes_automatically(event, now=now) and (following := next_to_serve(waiting)):
         make_offer(following, actor=PORTAL, now=now)
@@ -142,11 +147,14 @@ def offer_place(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
 
 
 def expire_offer(delegate: Delegate, *, now: datetime) -> None:
-    """Let an offer end that nobody answered; the place goes to the next."""
+    """Let an offer end that nobody answered; the place goes to the next.
+
+    Other offers are left for their own turn: hundreds may end in the same minute.
+    """
     event = lock_to_offer(delegate.event_id)
     db.session.refresh(delegate)
     end_offer(delegate, now=now)
-    fill_places(event, now=now)
+    serve_waiting(event, now=now)
 
 
 def shorten_offers(event: Event, *, now: datetime) -> None:

@@ -7,7 +7,7 @@ from sqlalchemy import func, select
 
 from portal.core import clock
 from portal.events import jobs
-from portal.events.service import delegates
+from portal.events.service import delegates, waiting_list
 from portal.models import OutgoingMail, PersonState
 
 
@@ -233,3 +233,13 @@ def test_of_an_event_that_moved_people_are_reminded_again(
         event.starts_at, event.ends_at = (clock.now() + timedelta(days=n) for n in (30, 31))
     told = [each for each in actions.letters_to("ola.vik@example.org") if each.startswith("On ")]
     assert len(told) == 2
+
+
+def test_offers_that_end_together_are_passed_on_one_by_one(app, session, actions, make, event, at):
+    ticket, later = make.ticket(event, 2), clock.now() + timedelta(days=2)
+    people = [make.delegate(ticket, state) for state in ["offered"] * 2 + ["waitlisted"] * 3]
+    at(later)
+    actions.run_as_system(waiting_list.expire_offer, people[0], now=later)
+    assert actions.states(*people) == ["expired", "offered", "offered", "waitlisted", "waitlisted"]
+    sweep(app, jobs.expire_offers, session)
+    assert actions.states(*people) == ["expired", "expired", "offered", "offered", "waitlisted"]
