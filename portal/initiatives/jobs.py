@@ -11,5 +11,11 @@ from portal.platform.database import transaction
 @jobs.job("initiatives.remind", every=timedelta(hours=1))
 def send_reminders() -> None:
     """Write about answers that are late, and about contracts that end soon."""
-    with transaction():
-        reminders.send_reminder(now=clock.now())
+    now = clock.now()
+    with transaction(writing=False):
+        late = reminders.requests_to_remind(now=now)
+        ending = reminders.contracts_to_remind(now=now)
+    jobs.for_each_of(
+        (late, lambda id: reminders.remind_if_late(id, now=now)),
+        (ending, lambda id: reminders.remind_if_ending(id, now=now)),
+    )

@@ -1,5 +1,6 @@
 """Letters about answers that are late and contracts that end: one for each such day."""
 
+from collections.abc import Sequence
 from datetime import date, datetime
 from uuid import UUID
 
@@ -20,14 +21,42 @@ LATE, ENDS = "help.late", "contract.ends"
 
 def send_reminder(*, now: datetime) -> None:
     """Write to everybody who is to hear of a day that has passed, or of one that is near."""
-    day = today(now=now)
-    for request in db.session.scalars(queries.late_requests(today=day).with_for_update()).all():
-        if note_reminder(request.id, LATE, since=request.due_on, now=now):
-            remind_of_answer(request, now=now)
-    for contract in db.session.scalars(queries.contracts_to_renew(today=day).with_for_update()):
-        first_day = contract.ends_on - queries.ENDS_SOON
-        if note_reminder(contract.id, ENDS, since=first_day, now=now):
-            remind_of_end(contract, now=now)
+    for id in requests_to_remind(now=now):
+        remind_if_late(id, now=now)
+    for id in contracts_to_remind(now=now):
+        remind_if_ending(id, now=now)
+
+
+def requests_to_remind(*, now: datetime) -> Sequence[UUID]:
+    """Return the requests whose answer is late, with no letter since their promised day."""
+    own = (Reminder.subject_id == HelpRequest.id) & (Reminder.rule == LATE)
+    late = queries.late_requests(today=today(now=now)).outerjoin(Reminder, own)
+    columns = (HelpRequest.id, HelpRequest.due_on, Reminder.sent_at)
+    rows = db.session.execute(late.with_only_columns(*columns))
+    return [id for id, due_on, sent_at in rows if not sent_at or today(now=sent_at) < due_on]
+
+
+def contracts_to_remind(*, now: datetime) -> Sequence[UUID]:
+    """Return the contracts that end soon, and may have a letter due."""
+    return [
+        each.id for each in db.session.scalars(queries.contracts_to_renew(today=today(now=now)))
+    ]
+
+
+def remind_if_late(id: UUID, *, now: datetime) -> None:
+    """Write once about a request, if its answer is still late."""
+    late = queries.late_requests(today=today(now=now)).where(HelpRequest.id == id)
+    request = db.session.scalar(late.with_for_update())
+    if request and note_reminder(id, LATE, since=request.due_on, now=now):
+        remind_of_answer(request, now=now)
+
+
+def remind_if_ending(id: UUID, *, now: datetime) -> None:
+    """Write once about a contract, if it still ends soon."""
+    ending = queries.contracts_to_renew(today=today(now=now)).where(InitiativeContract.id == id)
+    contract = db.session.scalar(ending.with_for_update())
+    if contract and note_reminder(id, ENDS, since=contract.ends_on - queries.ENDS_SOON, now=now):
+        remind_of_end(contract, now=now)
 
 
 def note_reminder(id: UUID, rule: str, *, since: date, now: datetime) -> bool:

@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy import delete, select
 
 from portal.initiatives.jobs import send_reminders
+from portal.initiatives.service import reminders
 from portal.models import (
     Delivery,
     EmailAddress,
@@ -183,3 +184,19 @@ def test_the_programme_team_hears_of_each_contract_where_no_letter_reaches_the_l
             partner__initiative=lead.initiative, starts_on=date(2026, 1, 1), ends_on=TODAY + 9 * DAY
         )
     assert [to for to, _subject in written()] == [team.email] * 2
+
+
+def test_each_late_answer_is_saved_by_itself(written, session, make, lead, monkeypatch):
+    item = make.CatalogueItem(initiative=lead.initiative)
+    failing = make.HelpRequest.create_batch(3, item=item, due_on=TODAY - DAY)[1].id
+    remind = reminders.remind_of_answer
+
+    def remind_or_fail(request, *, now):
+        if request.id == failing:
+            raise RuntimeError
+        remind(request, now=now)
+
+    monkeypatch.setattr(reminders, "remind_of_answer", remind_or_fail)
+    with pytest.raises(RuntimeError):
+        written()
+    assert session.scalars(select(OutgoingMail.recipient)).all() == [lead.person.email] * 2
