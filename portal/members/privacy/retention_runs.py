@@ -67,6 +67,16 @@ def start_run(row: RetentionRun, *, actor: Actor, now: datetime) -> None:
     audit.record(PrivacyAction.CLEARED, row, actor=actor, now=now, about=run_audit_context(row))
 
 
+def rules_in_turn(row: RetentionRun) -> Sequence[str]:
+    """Return the rules of a run, beginning with the one that it has come to.
+
+    Those before it come last: to find that nothing is due, some read a whole table.
+    """
+    begun = [place for place, key in enumerate(row.rules) if row.tallies[key]["done"]]
+    reached = max(begun, default=0)
+    return [*row.rules[reached:], *row.rules[:reached]]
+
+
 def clear_next_batch(id: UUID, *, now: datetime) -> bool:
     """Clear one more batch. Return whether there is more to do; new periods end the run."""
     row = db.session.get_one(RetentionRun, id, with_for_update=True)
@@ -75,7 +85,7 @@ def clear_next_batch(id: UUID, *, now: datetime) -> bool:
     # due as of the start, so that a run has an end
     moment = row.started_at or now
     cluster.forget_profile()  # the command clears batch after batch in one context
-    keys = row.rules
+    keys = rules_in_turn(row)
     if outdated_count(row, now=now):
         keys = []
         row.tallies = {

@@ -37,6 +37,7 @@ from portal.models import (
 from portal.platform import jobs
 from portal.platform.database import transaction
 from tests.feature.members.import_steps import FJORD, HEADINGS, SKOG, checked, csv, written
+from tests.support.statements import recorded_statements
 
 #: Written by hand: every rule, and whether it runs at night by itself.
 RULES = {
@@ -245,6 +246,22 @@ def test_a_clearing_that_was_cut_short_goes_on_where_it_stopped(
     assert "2 of 5" in admin.get("members.clearing", id=id).text
     work_off(app)
     assert only(session, RetentionRun).tallies == {"sessions": {"due": 5, "done": 5}}
+
+
+def test_a_clearing_looks_at_earlier_rules_again_only_at_its_end(app, admin, session, make):
+    make.LoginSession(ended_at=ago(100), end_reason="ended")
+    session.commit()
+    admin.send("members.clearings", {"rules": ["enquiries", "sessions"]})
+    id = only(session, RetentionRun).id
+    admin.send("members.run_clearing", id=id)
+    with app.app_context(), transaction():
+        assert retention_runs.clear_next_batch(id, now=clock.now())
+    make.LoginSession(ended_at=ago(100), end_reason="ended")
+    session.commit()
+    for more in (True, False):
+        with app.app_context(), recorded_statements() as statements, transaction():
+            assert retention_runs.clear_next_batch(id, now=clock.now()) is more
+        assert any("FROM membership_enquiry" in each for each in statements) is not more
 
 
 def test_who_was_silent_for_two_years_is_asked_and_made_nameless_after_sixty_days(
