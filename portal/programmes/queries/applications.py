@@ -34,6 +34,7 @@ from portal.models import (
     Reopening,
 )
 from portal.models.members.people import is_notified
+from portal.platform.auth.roles import in_force
 from portal.platform.auth.who import actor_of
 from portal.platform.organisations import BINDING, people_to_notify
 from portal.platform.paging import Order, PageOfRows, page
@@ -238,8 +239,7 @@ def applicants_of_each(
     statement = (
         select(Affiliation.organisation_id, Person, binds)
         .join(Person, Person.id == Affiliation.person_id)
-        .where(Affiliation.organisation_id.in_(companies), Affiliation.starts_at <= now)
-        .where(or_(Affiliation.ends_at.is_(None), Affiliation.ends_at > now))
+        .where(Affiliation.organisation_id.in_(companies), *in_force(Affiliation, now=now))
         .where(or_(binds, Person.id.in_(leads)), *is_notified())
         .order_by(Person.name_key, Person.id)
     )
