@@ -156,20 +156,21 @@ def differences(new: Shares, earlier: Sequence[Shares]) -> Iterator[Collection[s
     # Two earlier totals as the parts of the new one.
     for one, other in combinations([each for each in totals if len(each.extra) < FEWEST], 2):
         apart = (one.lacks & other.lacks) | one.extra | other.extra
-        yield with_unequal_sums(apart, new, one.shares, other.shares) if adds_up else apart
+        yield with_unequal_sums(apart, new, (one.shares, other.shares)) if adds_up else apart
     # The new total and an earlier one as the parts of another.
     for whole, part in permutations(totals, 2):
         if len(whole.lacks) < FEWEST:
             apart = whole.lacks | (whole.extra ^ part.extra)
-            yield with_unequal_sums(apart, whole.shares, new, part.shares) if adds_up else apart
+            yield with_unequal_sums(apart, whole.shares, (new, part.shares)) if adds_up else apart
 
 
-def with_unequal_sums(apart: set[str], whole: Shares, one: Shares, other: Shares) -> set[str]:
+def with_unequal_sums(apart: set[str], whole: Shares, parts: tuple[Shares, Shares]) -> set[str]:
     """Add companies whose shares of two totals do not add up to that of a third, up to `FEWEST`.
 
     Figures do not add up, nor do shares that no report says.
     """
     found = set(apart)
+    one, other = parts
     for id, share in whole.items():
         if len(found) >= FEWEST:
             break
