@@ -52,7 +52,7 @@ class RetentionRule:
     """A retention rule. `nightly` rules run by themselves.
 
     `after` may have a gap for the years that the cluster keeps `notes` or `figures`.
-    `at_once` is the size of its batches, where one row takes long to clear.
+    `batch_size` stands in place of `BATCH` where one row takes long to clear.
     """
 
     key: str
@@ -62,7 +62,7 @@ class RetentionRule:
     due: DueQuery
     clear: ClearingFunction
     nightly: bool = False
-    at_once: int | None = None
+    batch_size: int | None = None
 
 
 def older_than(
@@ -137,7 +137,7 @@ def clear_batch(rule: RetentionRule, *, now: datetime) -> int:
     The rows are locked as they are listed: of one that somebody is changing, the database waits
     for the change and asks again whether it is due.
     """
-    due = rule.due(now=now).limit(rule.at_once or BATCH)
+    due = rule.due(now=now).limit(rule.batch_size or BATCH)
     keys = db.session.scalars(due.with_for_update(of=due.selected_columns[0])).all()
     if keys:
         rule.clear(keys, now=now)

@@ -415,7 +415,7 @@ RULES = (
         because=NOT_NEEDED,
         due=inactive_accounts.select_unanswered,
         clear=inactive_accounts.anonymise_people,
-        at_once=1,  # all letters and the whole audit are searched for each
+        batch_size=1,  # all letters and the whole audit are searched for each
     ),
 )
 BY_KEY = {rule.key: rule for rule in RULES}
