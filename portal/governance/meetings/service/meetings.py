@@ -9,7 +9,7 @@ from sqlalchemy import delete, select
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.governance.bodies.rules import why_gone
+from portal.governance.bodies.rules import is_past, why_gone
 from portal.governance.bodies.service.bodies import require_undissolved
 from portal.governance.meetings import policy, rules
 from portal.governance.meetings.audit_actions import MeetingAction
@@ -260,6 +260,8 @@ def call_newcomer(seat: BodySeat, *, now: datetime) -> None:
         return
     ask_newcomer(seat, now=now)
     for meeting in queries.unminuted_meetings(seat):
+        if is_past(seat, now=min(now, meeting.starts_at)):  # ended since the job was asked for
+            continue
         if transfer_earlier_answer(meeting, seat) or meeting.starts_at <= now:
             continue
         lock(meeting)
