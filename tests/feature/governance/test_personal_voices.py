@@ -14,6 +14,7 @@ from portal.platform import jobs
 from portal.platform.database import transaction
 from tests.factories.base import days
 from tests.feature.governance.merges import merge_people
+from tests.feature.governance.test_consultations import letters, work
 from tests.support.own_data import in_copy
 
 
@@ -158,3 +159,21 @@ def test_the_merge_of_others_takes_no_nameless_answer_from_a_copy(app, session, 
     make.ConsultationAnswer(response__author=kari, response__sent_at=clock.now())
     merge_people(app, session, make, make.Person(), make.Person())
     assert len(in_copy(app, kari, "consultation_answers")) == 1
+
+
+def test_who_left_before_the_worker_came_is_invited_only_with_a_new_seat(
+    app, office, session, make
+):
+    seat = make.BodySeat(person=make.Person(email="kari@fjord.example"))
+    draft = {"state": ConsultationState.DRAFT, "asks_members": False, "audience": "body"}
+    asked = make.Consultation(bodies=[seat.body], **draft)
+    make.ConsultationQuestion(consultation=asked)
+    office.press("governance.consultation", "Publish", id=asked.id)
+    office.send("governance.end_seat", id=seat.id)
+    told = len(letters(session))
+    work(app)
+    assert letters(session)[told:] == []
+    make.BodySeat(body=seat.body, person=seat.person)
+    session.commit()
+    work(app)
+    assert letters(session)[told:] == [f"What do you think? {asked.title_en}"]

@@ -233,8 +233,8 @@ def representatives_of(organisation_id: UUID, *, now: datetime) -> Sequence[Pers
 
 
 def invite_respondent(response: ConsultationResponse, *, now: datetime) -> None:
-    """Send the invitation for a response, once."""
-    if response.invited_at is None:
+    """Send the invitation for a response, once; not while its seat or membership has ended."""
+    if response.invited_at is None and not has_lapsed(response, now=now):
         note_letter(response, invited_at=now)
         people = people_behind(response, now=now)
         mail.queue(*(mails.invitation_letter(response, person) for person in people))
