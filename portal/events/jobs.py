@@ -56,6 +56,8 @@ def send_reminders() -> None:
 def notify_delegates(event: str, rule: str) -> None:
     """Tell everybody of an event that it moved or is cancelled, a few letters at a time."""
     with transaction(writing=False):
+        if db.session.get(Event, UUID(event)) is None:  # unpublished and thrown away since
+            return
         rule = notifications.latest_rule(UUID(event), rule)
     number = 1
     while number:

@@ -404,3 +404,13 @@ def test_a_late_worker_tells_two_moves_once_and_none_of_an_event_that_is_over(
     work(app, session)
     for address in ("ola.vik@example.org", coordinator.email):
         assert actions.letters_to(address).count(f"“{event.title_en}” has moved") == letters
+
+
+def test_a_late_worker_has_nothing_to_tell_of_an_event_that_was_thrown_away(
+    actions, app, event, staff, session
+):
+    to = moved(event, place="Voss")
+    actions(service.move_event, event, to, reason="Strike", version=event.version, by=staff)
+    actions(service.unpublish_event, event, by=staff)
+    actions(service.discard_event, event, by=staff)
+    work(app, session)
