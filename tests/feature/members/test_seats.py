@@ -7,7 +7,7 @@ from portal.core import clock
 from portal.core.errors import Refused
 from portal.extensions import db
 from portal.members.organisations.service import affiliations
-from portal.models import Affiliation, AffiliationRole, OutgoingMail
+from portal.models import Affiliation, AffiliationRole, OutgoingMail, TierRequest
 from portal.platform import tokens
 from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
@@ -168,3 +168,20 @@ def test_who_has_come_in_meanwhile_accepts_without_a_free_place(browser, session
     browser.sign_in(second)
     browser.press("members.invitation", "Accept", key=row.id)
     assert belong(session, small) == 2
+
+
+@pytest.mark.parametrize(("last_day", "status"), [(20, 302), (-20, 302), (-100, 422)])
+def test_a_member_asks_for_another_year_of_its_kind_whose_places_were_lowered(
+    browser, session, make, last_day, status
+):
+    tier = make.MembershipTier(seats=5)
+    span = {"from_on": days(last_day - 365).date(), "to_on": days(last_day).date()}
+    member = make.MembershipPeriod(tier=tier, **span).membership
+    boss, _second = (make.colleague(member.organisation) for _ in range(2))
+    tier.seats = 1
+    browser.sign_in(boss)
+    browser.fill("members.ask_about_membership", expect=status, slug=member.organisation.slug)
+    if status == 302:  # who has lapsed comes back only with so many people
+        browser.sign_in(make.staff("membership"))
+        browser.fill("members.tier_request", id=session.scalar(select(TierRequest.id)))
+        assert len(member.periods) == 2

@@ -104,7 +104,15 @@ def require_possible(membership: Membership, request: RequestedTier, *, now: dat
     today, periods = cluster.today(now=now), periods_of(membership)
     if wrong := periods_rules.cannot_request(request.takes, request.tier.id, periods, today=today):
         raise Mistake("tier", wrong)
-    seats.require_seats_for_people(membership.organisation_id, request.tier)
+    if not keeps_tier(request, periods, today=today):
+        seats.require_seats_for_people(membership.organisation_id, request.tier)
+
+
+def keeps_tier(request: RequestedTier, periods: Sequence[MembershipPeriod], *, today: date) -> bool:
+    """Tell whether a member that has not lapsed asks for another year of the kind that it has."""
+    if request.takes is not TierRequestTakes.NEXT_PERIOD or not periods:
+        return False
+    return periods[-1].tier_id == request.tier.id and today < periods[-1].to_on + cluster.grace()
 
 
 def why_no_request(membership: Membership) -> Sentence | None:
