@@ -87,12 +87,21 @@ def needs_signature(request: HelpRequest, quantity: int) -> bool:
     if aid_of(request, quantity) and not request.declared:
         return True
     costs = bool(request.price_ore or request.item.worth_ore)
-    return costs and not (request.binding and quantity <= request.quantity)
+    return costs and not is_taken_by_asking(request, quantity)
+
+
+def is_taken_by_asking(request: HelpRequest, quantity: int) -> bool:
+    """Tell whether somebody who may bind the company asked for at least so many."""
+    return request.binding and quantity <= request.quantity
 
 
 def was_offered(request: HelpRequest) -> bool:
-    """Tell whether the yes to a request went to those who bind the company, for them to take."""
-    return request.agreed is not None and needs_signature(request, request.agreed)
+    """Tell whether the yes to a request went to those who bind the company, for them to take.
+
+    The request's own price and aid count: those of its item may have changed since.
+    """
+    costs = bool(request.price_ore or request.aid_ore)
+    return costs and request.agreed is not None and not is_taken_by_asking(request, request.agreed)
 
 
 def too_many(item: CatalogueItem, quantity: int, *, promised: int) -> Sentence | None:
