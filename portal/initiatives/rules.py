@@ -107,7 +107,9 @@ def was_offered(request: HelpRequest) -> bool:
 def too_many(item: CatalogueItem, quantity: int, *, promised: int) -> Sentence | None:
     """Say that there are not so many left of what there is in a year."""
     left = left_of(item, promised=promised)
-    return None if left is None or quantity <= left else Sentence(TOO_MANY, {"left": left})
+    if left is None or quantity <= left:
+        return None
+    return Sentence(TOO_MANY, {"left": left}) if left else NONE_LEFT
 
 
 def left_of(item: CatalogueItem, *, promised: int) -> int | None:

@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import OutgoingMail
+from portal.models import HelpState, OutgoingMail
 from tests.feature.initiatives.request_steps import NOW, answer, ask, only
 
 pytestmark = pytest.mark.usefixtures("that_day")
@@ -39,3 +39,15 @@ def test_who_never_had_to_take_help_hears_nothing_of_it_though_the_offer_is_aid_
     browser.fill("initiatives.edit_item", as_aid, id=item.id)
     browser.fill("initiatives.call_off", {"reason": "Our expert left."}, id=only(session).id)
     assert subjects_to(session, signer) == []
+
+
+def test_a_yes_is_told_that_all_is_promised_once_the_year_has_fewer(
+    browser, make, session, member, item, expert
+):
+    ask(browser, make, member, item)
+    asked = only(session)
+    make.HelpRequest(item=item, quantity=8, state=HelpState.AGREED, agreed_on=NOW.date())
+    browser.sign_in(expert.person, now=NOW)
+    browser.fill("initiatives.edit_item", {"yearly": "5"}, id=item.id)
+    page = browser.fill("initiatives.answer", {"answer": "yes"}, id=asked.id, expect=422)
+    assert "All that there is of it this year is promised." in page.main.text
