@@ -72,7 +72,10 @@ class ClusterFields:
         [DataRequired()],
         choices=zone_choices,
         default="Europe/Oslo",
-        description=_("Deadlines and other times are shown in it."),
+        description=_(
+            "Deadlines and other times are shown in it. If you change it later, what is planned"
+            " keeps its moment, and can then fall on another day."
+        ),
     )
 
     def details(self) -> service.ClusterDetails:
