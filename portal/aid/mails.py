@@ -93,7 +93,7 @@ def to_register(
     """Tell the programme team of grants to enter in the public register soon, or to correct."""
     values: dict[str, object] = {"number": number, "day": due_on, "corrections": corrections}
     subject = N_("Grants to enter or correct in the public register: %(number)s")
-    texts = [N_("The first is due on %(day)s."), *([SHRUNK] if corrections else [])]
+    texts = [N_("The earliest deadline is %(day)s."), *([SHRUNK] if corrections else [])]
     button = N_("See them"), "/aid/"
     return write_letters(people, subject, texts, values=values, button=button, why=IN_THE_TEAM)
 

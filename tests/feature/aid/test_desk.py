@@ -53,6 +53,6 @@ def test_the_letter_counts_and_dates_what_is_still_to_register(app, browser, ses
     assert line in browser.get("site.desk").text
     letter = session.scalars(select(OutgoingMail).order_by(OutgoingMail.id.desc())).first()
     with app.test_request_context():
-        says = f"The first is due on {language.day(first)}"
+        says = f"The earliest deadline is {language.day(first)}"
     assert letter.subject == line
     assert says in letter.text

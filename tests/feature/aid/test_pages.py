@@ -369,7 +369,7 @@ def test_the_programme_team_gets_a_letter_about_a_grant_to_correct_in_the_regist
     _first, correction = letters()
     due = session.scalars(select(AidNotice.register_due_on)).one()
     assert due > clock.now().date()
-    assert f"The first is due on {due.day}\xa0{due:%B %Y}." in correction.text
+    assert f"The earliest deadline is {due.day}\xa0{due:%B %Y}." in correction.text
     assert "of which less is left now: 1." in correction.text
     assert len(letters()) == 2
 
