@@ -387,7 +387,8 @@ def require_free_again(request: HelpRequest, quantity: int) -> None:
         others = catalogue_queries.count_promised(request.item, year=year) - delivered
         left = rules.left_of(request.item, promised=others)
         if left is not None and quantity > left:
-            raise Mistake("quantity", Sentence(YEAR_USED_UP, {"year": str(year), "left": left}))
+            values = {"year": str(year), "left": max(left, delivered)}  # what it has, it keeps
+            raise Mistake("quantity", Sentence(YEAR_USED_UP, values))
 
 
 def grant_again(request: HelpRequest, more: int, *, actor: Actor, now: datetime) -> None:

@@ -18,3 +18,6 @@ def test_a_refused_correction_names_the_year_that_is_used_up(browser, make, item
     page = browser.fill("initiatives.correct", {"quantity": "6"}, id=request.id, expect=422)
     assert "left for 2026, when it was agreed: only 5." in page.select_one("#quantity-error").text
     browser.fill("initiatives.correct", {"quantity": "5"}, id=request.id)
+    make.HelpRequest(quantity=5, agreed=5, **agreed)
+    page = browser.fill("initiatives.correct", {"quantity": "6"}, id=request.id, expect=422)
+    assert "only 5." in page.select_one("#quantity-error").text
