@@ -55,7 +55,7 @@ def export_rows(*, actor: Actor, day: date = date.max) -> Iterator[list[object]]
         values["phone"] = row.phone and PhoneNumber(row.phone)
         values["tier"] = names.get(row.code or "", "")
         values["last_on"] = row.to_on and day_before(min(row.to_on, row.ends_on or date.max))
-        values["left_on"] = row.ends_on and day_before(row.ends_on)
+        values["left_on"] = row.to_on and row.ends_on and day_before(row.ends_on)
         yield [cell_text(values.get(field.key)) for field in EVERY_FIELD]
 
 
@@ -64,6 +64,7 @@ def select_export(*, actor: Actor, day: date = date.max) -> AnySelect:
     last = (
         select(func.max(MembershipPeriod.from_on))
         .where(MembershipPeriod.membership_id == Membership.id)
+        .where(Membership.ends_on.is_(None) | (MembershipPeriod.from_on < Membership.ends_on))
         .correlate(Membership)
         .scalar_subquery()
     )

@@ -157,6 +157,24 @@ def test_a_member_that_has_given_notice_is_downloaded_with_its_last_day(
     assert row.tallies == {"same": 2, "unrepresented": 1}, "only the one that is a member still"
 
 
+@pytest.mark.both_databases
+def test_a_period_that_will_never_begin_is_not_downloaded(browser, session, work, make):
+    tier = make.MembershipTier(code="gold", name_en="Gold")
+    first, end = days(-100).date(), days(10).date()
+    leaves, never = (make.Membership(ends_on=end, end_reason="resigned") for _each in range(2))
+    make.MembershipPeriod(membership=leaves, tier=tier, from_on=first, to_on=end)
+    for membership in (leaves, never):
+        make.MembershipPeriod(membership=membership, tier=tier, from_on=end)
+    content, row = round_trip(browser, session, work, "csv")
+    _headings, *lines = reader.reader(StringIO(content.decode("utf-8-sig")), delimiter=";")
+    last = days(9).date().isoformat()
+    assert [line[-6:] for line in lines] == [
+        ["Gold", first.isoformat(), last, "", "", last],
+        [""] * 6,
+    ]
+    assert row.tallies["same"] == 2
+
+
 def test_the_download_opens_clean_in_excel(browser, make):
     organisation = make.Organisation(display_name="=HYPERLINK(1)", place="Ålesund")
     make.colleague(organisation, email="a@b.example", name="Åse", phone="+47 22 33 44 55")
