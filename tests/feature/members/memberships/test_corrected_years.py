@@ -189,3 +189,16 @@ def test_a_member_asks_for_the_price_that_it_read(
     assert "since you opened this page" in page.select_one("#tier-error").text
     assert "20,000" in page.main.text
     another_browser.send(asking, filled_in(page.select_one(form)), slug=company.slug)
+
+
+def test_a_membership_that_ends_before_its_first_day_is_not_said_to_begin(browser, make):
+    slug, tier = make.Organisation().slug, make.MembershipTier()
+    period = {"tier": str(tier.id), "from_on": "2027-01-01"}
+    leaves = {"reason": "resigned"}
+    browser.fill("members.start_membership", period, slug=slug)
+    browser.fill("members.end_membership", {"ends_on": "2027-01-02"} | leaves, slug=slug)
+    assert "begins on 1 January 2027" in browser.get("members.membership", slug=slug).text
+    browser.fill("members.end_membership", {"ends_on": "2027-01-01"} | leaves, slug=slug)
+    page = browser.get("members.membership", slug=slug).text
+    assert "Its last day is 31 December 2026" in page
+    assert "begins on" not in page
