@@ -59,7 +59,9 @@ def belongs_nowhere(*, now: datetime) -> Sequence[ColumnElement[bool]]:
         grant: type[Affiliation] | type[BodySeat] | type[StaffGrant],
     ) -> ColumnElement[bool]:
         lasting = (grant.ends_at.is_(None)) | (grant.ends_at > since)
-        return exists().where(grant.person_id == Person.id, lasting)
+        # One that was taken back before its first day counts from when it was given.
+        counts = grant.ends_at.is_distinct_from(grant.starts_at) | (grant.created_at > since)
+        return exists().where(grant.person_id == Person.id, lasting, counts)
 
     took_part = [
         exists().where(part.person_id == Person.id, part.created_at > since)

@@ -65,6 +65,17 @@ def test_who_governs_the_cluster_never_counts_as_inactive(session, make, app):
     assert sits.id not in inactive_ids
 
 
+def test_a_seat_that_was_taken_back_before_its_first_day_keeps_no_silent_account(session, make):
+    silent = {"person__last_signed_in_at": days(-1000), "starts_at": days(3650)}
+    waits = make.BodySeat(**silent, created_at=days(-800))
+    taken_back = make.BodySeat(**silent, created_at=days(-800), ends_at=silent["starts_at"])
+    lately = make.BodySeat(**silent, ends_at=silent["starts_at"])
+    session.commit()
+    inactive_ids = set(session.scalars(inactive_accounts.select_inactive(now=days(0))))
+    assert taken_back.person_id in inactive_ids
+    assert not {waits.person_id, lately.person_id} & inactive_ids
+
+
 def test_whose_last_day_is_over_hears_so_once_unless_they_go_on(session, make):
     term = {"body": make.Body(), "created_at": days(-400), "ends_at": days(-1)}
     over, goes_on = make.BodySeat(**term), make.BodySeat(**term)
