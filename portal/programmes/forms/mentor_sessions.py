@@ -89,7 +89,7 @@ class OpenHoursForm(BlankForm):
     def validate_until(self, field: DayField) -> None:
         """Refuse weeks that end before they begin, or that nobody plans today."""
         if self.day.data and field.data and field.data < self.day.data:
-            raise ValidationError(gettext("Choose a day after the first."))
+            raise ValidationError(gettext("The last day comes before the first."))
         require_within_year(field.data)
 
     def validate_day(self, field: DayField) -> None:

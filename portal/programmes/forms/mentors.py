@@ -135,7 +135,7 @@ class AwayForm(VersionedForm, Form):
             self.away_until.errors = [gettext("Write both days, or neither.")]
             self.accepted = False
         elif self.accepted and first and last < first:
-            self.away_until.errors = [gettext("Choose a day after the first.")]
+            self.away_until.errors = [gettext("The last day comes before the first.")]
             self.accepted = False
 
     def absence(self) -> Absence:
