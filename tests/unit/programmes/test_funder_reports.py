@@ -31,11 +31,20 @@ def number(who, **more):
         ("abcd", ["abce"], False),
         ("abcd", ["xyz"], True),
         ("abc", ["xyz", "abcd"], False),
+        ("abcdefg", ["abcdxy", "efg"], False),
+        ("abcdefg", ["abcdxyz", "efg"], True),
+        ("efgxy", ["abcdefg", "abcd"], False),
+        ("efgxyz", ["abcdefg", "abcd"], True),
     ],
 )
 def test_no_total_tells_of_fewer_than_three_also_not_beside_another(who, earlier, told):
     shares = [dict.fromkeys(each, 1) for each in earlier]
     assert is_disclosed(number(dict.fromkeys(who, 1)), shares) is told
+
+
+@pytest.mark.parametrize(("closed", "told"), [("d", True), ("cd", False)])
+def test_companies_that_closed_are_none_of_the_three(closed, told):
+    assert is_disclosed(number(dict.fromkeys("abcd", 1), closed=list(closed)), []) is told
 
 
 def test_what_one_company_brought_since_is_not_told_by_a_second_total():
