@@ -341,6 +341,15 @@ def test_a_company_sees_its_curve_and_where_five_others_are(
     assert "Half of the others in your cohort lie between 10 and 30." in page.text
 
 
+def test_for_staff_too_a_company_is_none_of_its_own_five_others(browser, report_jobs, team):
+    for number in range(5):
+        place = report_jobs(f"Firm {number}", 1, 10 * number, state=ParticipationState.ACTIVE)
+    browser.sign_in(team)
+    page = browser.get("programmes.participation", id=place.id)
+    assert page.select(".chart")
+    assert "Half of the others" not in page.text
+
+
 def test_a_company_of_the_same_person_is_none_of_the_others(
     browser, make, report_jobs, company, founder
 ):

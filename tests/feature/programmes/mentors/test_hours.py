@@ -320,9 +320,10 @@ def test_staff_take_back_no_reported_time_of_their_own_company(
 
 def test_nobody_else_touches_a_time(browser, make, booked, cohort):
     rival = make.Participation(cohort=cohort, state=ParticipationState.ACTIVE)
-    browser.sign_in(make.colleague(rival.organisation, "administrator"))
-    browser.get("mentors.session", id=booked.id, expect=404)
-    browser.send("mentors.cancel", {"reason": ""}, id=booked.id, expect=404)
+    for person in (make.colleague(rival.organisation, "administrator"), make.Mentor().person):
+        browser.sign_in(person)
+        browser.get("mentors.session", id=booked.id, expect=404)
+        browser.send("mentors.cancel", {"reason": ""}, id=booked.id, expect=404)
 
 
 @pytest.mark.parametrize("has_booked", [True, False])
