@@ -107,6 +107,17 @@ def test_the_ceiling_itself_is_granted_and_a_cent_more_is_not(app, session, comp
     assert session.scalars(select(AidEntry.cents)).all() == [300_000_00]
 
 
+@pytest.mark.parametrize(("granted_on", "used"), [(date(2023, 5, 10), 0), (date(2023, 5, 11), 100)])
+def test_a_grant_counts_until_the_same_day_three_years_later(
+    app, session, make, company, scheme, granted_on, used
+):
+    make.AidEntry(organisation=company, scheme=scheme, cents=100, granted_on=granted_on)
+    session.commit()
+    with app.app_context(), transaction(writing=False):
+        [room] = queries.ceiling_rooms(company.id, [scheme], on=NOW.date())
+        assert room.used_on(NOW.date()) == used
+
+
 @pytest.mark.parametrize(
     ("existing", "euro", "dated", "left"),
     [

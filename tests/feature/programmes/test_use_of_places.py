@@ -294,6 +294,15 @@ def test_unused_aid_that_was_entered_later_is_taken_back_too(browser, session, e
     assert "not use of its aid" not in browser.get("site.desk").text
 
 
+def test_all_aid_can_be_taken_back_and_not_a_cent_more(browser, session, entered_later):
+    place = entered_later(4_000_00)
+    too_much = {"reason": "Left", "amount": "4000.01"}
+    page = browser.fill("programmes.settle_aid", too_much, id=place.id, expect=422)
+    assert "more than the company was given" in page.select_one("#amount-error").text
+    browser.fill("programmes.settle_aid", too_much | {"amount": "4000"}, id=place.id)
+    assert ledger_lines(session) == [4_000_00, -4_000_00]
+
+
 def test_no_desk_asks_about_a_place_that_was_no_aid(browser, entered_later):
     entered_later(0)
     assert "not use of its aid" not in browser.get("site.desk").text
