@@ -5,6 +5,8 @@ from datetime import UTC, date, datetime
 import pytest
 from sqlalchemy import select
 
+from portal.extensions import db
+from portal.governance.bodies.queries.electorate import select_voting_members
 from portal.governance.votes import jobs
 from portal.governance.votes.rules.ballots import closes_later
 from portal.governance.votes.rules.results import written_counts
@@ -85,6 +87,19 @@ def test_a_deputy_from_elsewhere_sees_nothing_of_the_company_in_another_vote(bro
     browser.fill("governance.name_deputy", {"address": kim.email}, id=first.id, slug="strime")
     browser.sign_in(kim)
     assert "Strime" not in browser.get("governance.ballot", id=second.id).main.text
+
+
+@pytest.mark.parametrize(("votes", "weights"), [(0, []), (1, [1])])
+def test_who_changed_to_a_smaller_kind_has_its_votes_from_the_first_day(
+    app, session, make, votes, weights
+):
+    make.MembershipTerms(votes_counted="by_tier")
+    day = days(0).date()
+    before = make.MembershipPeriod(from_on=days(-365).date(), to_on=day, tier__votes=3)
+    make.MembershipPeriod(membership=before.membership, from_on=day, tier__votes=votes)
+    session.commit()
+    with app.app_context():
+        assert [row.weight for row in db.session.execute(select_voting_members(day))] == weights
 
 
 def test_two_votes_are_counted_apart(browser, make, strime):

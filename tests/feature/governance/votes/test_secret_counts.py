@@ -169,7 +169,7 @@ def test_lots_are_not_drawn_anew_after_the_protocol_is_certified(browser, make, 
 
 
 @pytest.mark.parametrize("page", [COUNTS, LOTS])
-def test_saving_the_same_again_leaves_the_first_signature(browser, election, page):
+def test_the_first_signature_stays_until_something_else_is_saved(browser, election, page):
     ballot = election(1)
     answers = {COUNTS: counts(5, 5, 0, 0), LOTS: {"drawn": ballot.options[0].id}}
     for step in (COUNTS, LOTS):
@@ -177,6 +177,9 @@ def test_saving_the_same_again_leaves_the_first_signature(browser, election, pag
     browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
     browser.fill(page, answers[page], id=ballot.id)
     assert ballot.first_certified_by_id
+    changed = {COUNTS: counts(4, 6, 0, 0), LOTS: {"drawn": ballot.options[1].id}}
+    browser.fill(page, changed[page], id=ballot.id)
+    assert ballot.first_certified_by_id is None
 
 
 def test_an_older_form_does_not_replace_lots_unseen(browser, another_browser, make, election):

@@ -468,7 +468,7 @@ def test_members_in_their_days_of_grace_vote_and_lapsed_or_suspended_ones_do_not
     began = days(-400).date()
     in_grace, _lapsed, suspended = (
         make.MembershipPeriod(from_on=began, to_on=days(ends).date(), tier__votes=1).membership
-        for ends in (-10, -50, 100)
+        for ends in (-29, -30, 100)
     )
     suspended.suspended_from = days(-20).date()
     session.commit()
