@@ -163,6 +163,16 @@ def test_whose_part_was_ended_is_thanked_and_sees_nothing(browser, session, offi
     assert session.scalars(select(AssessmentExpert)).one().ended_at
 
 
+def test_an_earlier_visit_opens_no_evidence_to_whose_part_was_ended(browser, make, expert, frozen):
+    expert.ended_at = days(-1)
+    earlier = make.FrozenAssessment(
+        state="passed", visit_starts_at=days(-702), visit_ends_at=days(-700)
+    )
+    make.AssessmentExpert(assessment=earlier, person=expert.person)
+    browser.sign_in(expert.person)
+    browser.get("assessments.pack", expect=409, id=frozen.id)
+
+
 def test_pages_offer_them_nothing_that_is_closed(browser, make, expert, subtests):
     item = make.CatalogueItem()
     for page in ["members.account", "governance.bodies", "initiatives.index", "initiatives.item"]:

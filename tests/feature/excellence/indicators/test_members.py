@@ -165,6 +165,14 @@ def test_who_accepted_an_offer_has_signed_an_agreement(browser, make, member, re
     assert read("committed_members") == (1, ["Nordlys"])
 
 
+def test_who_declined_an_offer_and_was_taken_in_later_has_signed_nothing(make, member, read):
+    company = member("Nordlys")
+    applied = make.Application(organisation=company, sent=True, state="accepted")
+    make.Offer(application=applied, state="declined", answered_at=NOW - timedelta(days=1))
+    make.Participation(organisation=company, application_id=applied.id)
+    assert read("committed_members") == (0, [])
+
+
 def test_a_contract_in_a_draft_is_no_proof(make, member, read):
     draft = make.Initiative(state="draft")
     partner = make.InitiativePartner(initiative=draft, organisation=member("Nordlys"))
