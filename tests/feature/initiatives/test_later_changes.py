@@ -11,6 +11,7 @@ from portal.models import (
     HelpState,
     InitiativePartner,
     LoginSession,
+    Membership,
     OutgoingMail,
     VatCode,
 )
@@ -48,6 +49,16 @@ def test_more_aid_than_the_company_read_of_is_taken_first(
     assert questioned.declared == (state == "agreed")
     assert request.state is HelpState(state)
     assert (session.scalar(select(AidEntry)) is None) == (state == "offered")
+
+
+def test_help_on_a_day_of_suspension_is_no_benefit(browser, make, session, member, item, expert):
+    make.Benefit(tier=member[1], key="expert", quantity=20)
+    item.benefit_key = "expert"
+    ask(browser, make, member, item)
+    answer(browser, only(session), expert.person)
+    session.scalars(select(Membership)).one().suspended_from = NOW.date()
+    browser.fill("initiatives.deliver", id=only(session).id)
+    assert session.scalar(select(BenefitUse)) is None
 
 
 def test_a_correction_frees_a_benefit_that_the_offer_counts_as_no_more(
