@@ -3,8 +3,10 @@
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from uuid import UUID
+
+from sqlalchemy import delete
 
 from portal.aid.queries import ledger as aid_queries
 from portal.aid.service import ceilings, ledger
@@ -66,6 +68,8 @@ CHANGED = Sentence(
     N_("The agreement was changed since you opened this page. Read it once more, then sign.")
 )
 NOTHING_TO_SIGN = Sentence(N_("There is nothing to sign, or it is signed already."))
+#: After so long the team hears of the same reason again: a rate that was entered has run out.
+TOLD_AGAIN = timedelta(days=7)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -200,7 +204,9 @@ def notify_postponement(
     until: datetime | None = None,
     now: datetime,
 ) -> None:
-    """Tell whoever runs a cohort that a company cannot sign, and why: once for each reason."""
+    """Tell whoever runs a cohort that a company cannot sign, and why: each reason once a week."""
+    is_old = Reminder.rule == reason.text, Reminder.sent_at <= now - TOLD_AGAIN
+    db.session.execute(delete(Reminder).where(Reminder.subject_id == about.id, *is_old))
     people = responsible_staff(cohort, outside=company.id, now=now)
     if not people or was_reminded(about.id, reason.text):
         return

@@ -347,3 +347,18 @@ def test_who_takes_a_company_back_reads_that_it_was_asked_to_declare(browser, le
     browser.fill("programmes.settle_aid", WHY | {"amount": "2000"}, id=left.id)
     browser.press("aid.account", "Ask the company to declare", slug=left.organisation.slug)
     assert "We asked for a declaration" in browser.get("programmes.readmit", id=left.id).main.text
+
+
+def test_the_team_hears_again_of_a_rate_that_has_run_out_again(
+    browser, session, make, at, on, head, place
+):
+    place.cohort.manager = make.staff("programmes")
+
+    def letters_after_trying(day):
+        at(BEGINS.replace(day=day))
+        sign(browser, head, place)
+        return session.scalars(select(OutgoingMail.subject)).all().count("Fjordlyd cannot sign yet")
+
+    assert [letters_after_trying(day) for day in (10, 11)] == [1, 1]
+    on(BEGINS.replace(day=12), 11.5)
+    assert [letters_after_trying(day) for day in (21, 22)] == [2, 2]
