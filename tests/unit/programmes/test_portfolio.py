@@ -77,6 +77,10 @@ def test_what_adds_up_is_what_came_since_the_start():
     assert (change.counted, change.companies, change.before, change.now) == (1, 2, None, 1200)
 
 
+def test_what_a_company_raised_before_it_closed_counts():
+    assert add_up([jobs(1), jobs(9, CompanyFate.CLOSED)], SUM).total == 1000
+
+
 def test_sum_and_median_are_of_those_who_answered():
     totals = add_up([jobs(1), jobs(None), jobs(0), jobs(8), jobs(9, CompanyFate.CLOSED)], LATEST)
     assert (totals.companies, totals.answered, totals.total, totals.middle) == (5, 4, 900, 50)

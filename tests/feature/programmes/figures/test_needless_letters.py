@@ -3,7 +3,11 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import FigureRequest, ParticipationState
+from portal.core import clock
+from portal.models import FigureRequest, FigureRequestState, ParticipationState
+from portal.platform.database import transaction
+from portal.programmes.queries.figure_requests import any_request
+from portal.programmes.service.figure_requests import remind_company
 from tests.feature.programmes.figures.request_steps import newest_link
 from tests.feature.programmes.records import mails
 
@@ -57,4 +61,16 @@ def test_nobody_is_asked_to_call_a_company_that_said_it_closed(
     for day in (16, 23, 30):
         later(2026, 3, day)
         run_jobs()
+    assert mails(session)[before:] == []
+
+
+@pytest.mark.both_databases
+def test_who_answers_while_reminders_go_out_gets_none(app, session, figure_request, later):
+    later(*figure_request.due_on.timetuple()[:3])
+    figure_request.state, figure_request.answered_at = FigureRequestState.ANSWERED, clock.now()
+    before = len(mails(session))
+    session.commit()
+    with app.app_context(), transaction():
+        remind_company(any_request(figure_request.id), now=clock.now())
+    session.rollback()
     assert mails(session)[before:] == []

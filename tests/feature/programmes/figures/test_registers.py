@@ -256,6 +256,17 @@ def test_who_answers_no_more_is_followed_in_registers_until_five_years_after_the
     assert {source for *_value, source in figure_values(session)} == {"register"}
 
 
+def test_who_trades_alone_and_cannot_be_reached_is_followed_no_further(
+    session, later, company, figure_request, run_jobs
+):
+    company.legal_form = "ENK"
+    figure_request.fate, figure_request.state = CompanyFate.UNREACHABLE, STATES.ACCEPTED
+    figure_request.answered_at = clock.now()
+    later(2026, 8, 31)
+    run_jobs()
+    assert session.scalars(select(FigureRequest)).all() == [figure_request]
+
+
 def test_who_answers_late_reads_where_a_figure_comes_from_that_was_looked_up(
     browser, session, later, company, link, run_jobs
 ):
@@ -338,8 +349,10 @@ def test_that_few_work_there_is_a_hint_and_no_answer(browser, session, company, 
 
 def test_nothing_is_filled_in_for_somebody_who_trades_alone(browser, session, company, link):
     company.legal_form = "ENK"
-    session.add(record(company, clock.now()))
-    assert not browser.get("figures.answer", token=link).select("[name^=figure_][value='12']")
+    session.add_all([record(company, clock.now()), accounts(company, clock.now(), turnover=900)])
+    page = browser.get("figures.answer", token=link)
+    for field in ("#figure_employees", "#figure_turnover"):
+        assert not page.select_one(field).get("value")
 
 
 @pytest.mark.parametrize(("news", "value"), [("deleted_on", date(2026, 5, 1)), ("bankrupt", True)])
