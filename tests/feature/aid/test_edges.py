@@ -98,12 +98,12 @@ def test_a_price_is_told_as_it_was_and_not_counted_back_from_euro():
     assert value.write(value.cents).values["priced"] == Money(1_000_00, "NOK")
 
 
-@pytest.mark.parametrize(("day", "together"), [(10, True), (11, False)])
-def test_companies_count_apart_from_the_day_on_which_control_ends(
+@pytest.mark.parametrize(("day", "together"), [(8, False), (9, True), (10, True), (11, False)])
+def test_companies_count_together_from_the_day_control_begins_until_the_day_it_ends(
     app, session, make, company, day, together
 ):
     link = make.ControlLink(
-        parent=company, state="confirmed", judged_at=NOW, valid_from=date(2026, 1, 1),
+        parent=company, state="confirmed", judged_at=NOW, valid_from=TODAY.replace(day=9),
         valid_to=TODAY,
     )  # fmt: skip
     session.commit()

@@ -137,11 +137,12 @@ def test_more_months_that_were_not_used_are_taken_back_and_return_with_the_compa
     browser, session, make, place
 ):
     make.MentorSession(participation=place, state=SessionState.HELD, minutes=20 * 60)
-    browser.fill("programmes.grant_months", {"number": "4", "declared": "y"}, id=place.id)
+    for number in ("1", "3"):  # the eleventh month draws on one of the two
+        browser.fill("programmes.grant_months", {"number": number, "declared": "y"}, id=place.id)
     browser.fill("programmes.note_desk", {"months": "11"}, id=place.id)
     browser.fill("programmes.leave_cohort", {"reason": "Moved."}, id=place.id)
     browser.fill("programmes.settle_aid", {"reason": "Left"}, id=place.id)
-    assert ledger_lines(session) == [3_000_00, 400_00, -300_00]
+    assert ledger_lines(session) == [3_000_00, 100_00, 300_00, -300_00]
     assert "11 of 11" in browser.get("programmes.note_desk", id=place.id).text
     browser.fill("programmes.readmit", {"reason": "They stay.", "declared": "y"}, id=place.id)
     assert "11 of 14" in browser.get("programmes.note_desk", id=place.id).text
@@ -330,6 +331,8 @@ def test_a_disputed_hour_is_not_used_until_it_is_settled(browser, session, make,
     assert "0 of 2" in browser.get("programmes.grant_hours", id=place.id).text
     hour.company_confirmed_at = days(-1)
     assert "1 of 2" in browser.get("programmes.grant_hours", id=place.id).text
+    hour.minutes = 75  # an hour that has begun counts whole
+    assert "2 of 2" in browser.get("programmes.grant_hours", id=place.id).text
 
 
 def test_no_more_hours_are_granted_before_the_agreement_is_signed(browser, place):

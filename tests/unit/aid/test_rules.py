@@ -108,6 +108,7 @@ def test_control_goes_through_others():
         ("2026-03-23", "2026-04-23"),
         ("2026-04-27", "2026-05-28"),
         ("2026-12-14", "2027-01-13"),
+        ("2028-12-11", "2029-01-11"),  # both days of Christmas are weekdays
     ],
 )
 def test_twenty_working_days(granted, due):
