@@ -157,6 +157,14 @@ def test_what_changed_is_told_by_number():
     assert changed_numbers([was], [was]) == []
 
 
+@pytest.mark.parametrize(("then", "today"), [(True, False), (False, True)])
+def test_a_change_is_public_only_if_both_numbers_are(then, today):
+    was = ReportSection(key="hours", numbers=[ReportNumber(key="a", value=1, public=then)])
+    now = ReportSection(key="hours", numbers=[ReportNumber(key="a", value=2, public=today)])
+    [change] = changed_numbers([was], [now])
+    assert not change.public
+
+
 def test_lines_that_differ_are_those_behind_numbers_that_changed():
     def listed(value, *rows):
         numbers = [ReportNumber(key="a", value=value)]
