@@ -201,3 +201,14 @@ def test_other_questions_of_the_year_leave_room_for_that_on_satisfaction(office,
     office.fill("governance.add_consultation_question", rating, id=draft.id)
     reworded = {"label_en": "How is it?"}
     office.fill("governance.edit_consultation_question", reworded, id=draft.questions[0].id)
+
+
+@pytest.mark.parametrize(("asks_members", "status"), [(True, 200), (False, 404)])
+def test_a_member_that_lost_its_seat_keeps_a_voice_only_where_members_are_asked(
+    browser, make, asks_members, status
+):
+    member = make.voting_member()
+    asked = make.Consultation(bodies=[make.Body()], asks_members=asks_members)
+    voice = make.ConsultationResponse(consultation=asked, organisation=member)
+    browser.sign_in(make.colleague(member))
+    browser.get("governance.consultation_response", id=voice.id, expect=status)

@@ -177,3 +177,15 @@ def test_who_left_before_the_worker_came_is_invited_only_with_a_new_seat(
     session.commit()
     work(app)
     assert letters(session)[told:] == [f"What do you think? {asked.title_en}"]
+
+
+@pytest.mark.parametrize("named", [True, False])
+def test_a_persons_name_stands_beside_a_thought_only_if_they_agreed(office, make, named):
+    asked = make.Consultation(opens_on=days(-9).date(), closes_on=days(-2).date())
+    voice = make.ConsultationResponse(
+        consultation=asked, organisation=None, person=make.Person(name="Ola Stille"), named=named,
+        sent_at=days(-3),
+    )  # fmt: skip
+    make.ConsultationAnswer(response=voice, question__consultation=asked)
+    page = office.get("governance.consultation_thoughts", id=asked.id).text
+    assert ("Ola Stille" in page, "Without a name" in page) == (named, not named)

@@ -40,7 +40,7 @@ def test_a_seat_in_person_ends_with_its_term(session, make, app):
     seat = make.BodySeat(body=closed, ends_at=days(1))
     session.commit()
     assert sees(seat.person, closed, now=days(0))
-    assert not sees(seat.person, closed, now=days(2))
+    assert not sees(seat.person, closed, now=seat.ends_at)
 
 
 def test_a_seat_in_the_board_asks_for_a_second_factor(session, make, app):

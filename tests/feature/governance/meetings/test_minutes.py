@@ -186,6 +186,12 @@ def test_who_was_not_there_does_not_approve(browser, session, make, sent, elect)
     assert "approved by those who were there" in page.text
 
 
+def test_who_sent_apologies_does_not_approve(browser, session, sent, eva):
+    own = select(MeetingAttendance).where(MeetingAttendance.seat.has(person_id=eva.id))
+    session.scalars(own).one().presence = Presence.APOLOGIES
+    assert "approved by those who were there" in approve(browser, eva, sent, expect=409).text
+
+
 def test_a_correction_makes_a_new_version(browser, session, sent, kari, per, eva, mails):
     approve(browser, eva, sent)
     browser.sign_in(per)
