@@ -14,11 +14,16 @@ pytestmark = pytest.mark.both_databases
 
 def test_activities_are_all_that_was_offered_in_a_year(read, make):
     make.Event(title_en="To come")
-    for name, days in (("Fair", 30), ("Years ago", 400)):
+    for name, days, more in (
+        ("Fair", 30, {}),
+        ("Years ago", 400, {}),
+        ("Called off", 20, {"state": "cancelled", "cancelled_at": NOW - timedelta(days=21)}),
+    ):
         begins = NOW - timedelta(days=days)
         make.Event(
             title_en=name, starts_at=begins, ends_at=begins + timedelta(hours=3),
             registration_opens_at=begins - timedelta(days=9), registration_closes_at=begins,
+            **more,
         )  # fmt: skip
     value, names = read("activities")
     assert (value, names[-1]) == (1, "Fair")

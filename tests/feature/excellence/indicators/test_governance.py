@@ -181,8 +181,9 @@ def test_members_were_heard_and_said_how_satisfied_they_are(read, make, at):
     assert read("satisfaction_answers") == (None, ["2026"])
     too_old = ["The members were last asked over 15 months ago"]
     assert read("satisfaction_answers", "missing") == (None, too_old)
+    at(datetime(2029, 3, 30, 10, tzinfo=UTC))
     assert read("strategy_process")[0] == 1
-    at(datetime(2029, 4, 1, 10, tzinfo=UTC))
+    at(datetime(2029, 3, 31, 10, tzinfo=UTC))
     assert read("strategy_process") == (0, [])
 
 
@@ -193,7 +194,8 @@ def test_a_strategy_its_plan_and_its_figures_are_of_today(read, make, at, strate
     for day, values in (
         ((2026, 12, 31), [1, 1, 1]),
         ((2027, 1, 1), [0, 1, 1]),
-        ((2027, 5, 12), [0, 0, 1]),
+        ((2027, 5, 10), [0, 1, 1]),
+        ((2027, 5, 11), [0, 0, 1]),
         ((2029, 1, 1), [0, 0, 0]),
     ):
         at(datetime(*day, 10, tzinfo=UTC))
@@ -334,7 +336,7 @@ def test_a_seat_on_the_board_is_no_cooperation(read, make, member):
     assert read("members_cooperating") == (0, [])
 
 
-@pytest.mark.parametrize(("in_time", "later", "share"), [(61_00, 55_00, 100), (59_00, 55_00, 0)])
+@pytest.mark.parametrize(("in_time", "later", "share"), [(60_00, 55_00, 100), (59_99, 55_00, 0)])
 def test_a_target_that_was_met_on_its_day_stays_met(make, read, in_time, later, share):
     plan = make.Strategy(first_year=2024, last_year=2027, resolution__decided_on=date(2024, 1, 5))
     due = date(2024, 12, 31)

@@ -125,7 +125,7 @@ def test_who_leaves_after_a_merge_has_left_and_needs_a_new_proof(
 
 def test_a_talk_counts_for_a_year(read, make, member):
     silent = member("Silent")
-    for name, days in (("Called", 30), ("Long ago", 366), ("Tomorrow", -1)):
+    for name, days in (("Called", 30), ("Long ago", 365), ("Tomorrow", -1)):
         make.ContactNote(organisation=member(name), held_on=TODAY - timedelta(days=days))
     make.ContactNote(held_on=TODAY)  # with somebody who is no member
     assert read("members_contacted") == (25, ["Called"])
