@@ -25,6 +25,7 @@ from tests import factories
 from tests.support import postgres
 from tests.support.browser import Browser
 from tests.support.databases import Database, migrated_database, temporary_database
+from tests.support.read_committed import read_committed
 
 pytest_plugins = ["tests.support.midnight", "tests.support.order", "tests.support.parts"]
 
@@ -125,6 +126,8 @@ def session(app: Flask) -> Iterator[Session]:
         with factories.filling(session):
             factories.set_up()
         session.commit()
+        if engine.dialect.name == "sqlite":
+            read_committed(session)
         yield session
         session.rollback()
 

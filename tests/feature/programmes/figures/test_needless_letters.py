@@ -72,5 +72,4 @@ def test_who_answers_while_reminders_go_out_gets_none(app, session, figure_reque
     session.commit()
     with app.app_context(), transaction():
         remind_company(any_request(figure_request.id), now=clock.now())
-    session.rollback()
     assert mails(session)[before:] == []
