@@ -112,7 +112,8 @@ def keeps_tier(request: RequestedTier, periods: Sequence[MembershipPeriod], *, t
     """Tell whether a member that has not lapsed asks for another year of the kind that it has."""
     if request.takes is not TierRequestTakes.NEXT_PERIOD or not periods:
         return False
-    return periods[-1].tier_id == request.tier.id and today < periods[-1].to_on + cluster.grace()
+    lapses_on = memberships_rules.lapses_on(periods, today=today, grace=cluster.grace())
+    return periods[-1].tier_id == request.tier.id and today < lapses_on
 
 
 def why_no_request(membership: Membership) -> Sentence | None:
