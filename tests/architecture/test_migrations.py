@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterator
+from datetime import date
 from pathlib import Path
 
 import flask_migrate
@@ -398,6 +399,20 @@ def take_over(session, now):
         named = {"action": "any", "actor_name": "", "details": {}, "organisation_id": lost.id}
         session.add(AuditEvent(at=now, **subject, **named))
     return {(row.id, lost.id, now.date()) for row in (membership, earlier, last)}
+
+
+def test_a_contract_of_one_day_gets_a_second_on_the_way_down(migrated):
+    with migrated.app_context():
+        with sa.orm.Session(db.engine) as session, factories.filling(session):
+            factories.set_up()
+            for last in (date(2026, 5, 31), date(2026, 12, 31)):
+                factories.InitiativeContract(starts_on=date(2026, 5, 31), ends_on=last)
+            session.commit()
+        db.engine.dispose()
+    downgrade(migrated, "0129")
+    upgrade(migrated)
+    ends = values(migrated, "SELECT CAST(ends_on AS TEXT) FROM initiative_contract")
+    assert ends == {"2026-06-01", "2026-12-31"}
 
 
 def values(app: Flask, query: str) -> set[str]:

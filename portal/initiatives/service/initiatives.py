@@ -61,7 +61,7 @@ UNKNOWN_NUMBER = Sentence(
     N_("We know no organisation with this number. Check it, or write the name.")
 )
 IN_IT = Sentence(N_("They work in this initiative already."))
-TOO_SHORT = Sentence(N_("Choose a day after the first."))
+BACKWARDS = Sentence(N_("The last day must not come before the first."))
 AUDIT_ACTIONS = {
     "publish": InitiativeAction.PUBLISHED,
     "revise": InitiativeAction.REVISED,
@@ -312,8 +312,8 @@ def edit_contract(
 
 def write_contract(contract: InitiativeContract, terms: ContractTerms, *, actor: Actor) -> None:
     """Write the terms into a contract; a new file replaces the old one."""
-    if terms.ends_on <= terms.starts_on:
-        raise Mistake("ends_on", TOO_SHORT)
+    if terms.ends_on < terms.starts_on:
+        raise Mistake("ends_on", BACKWARDS)
     contract.title, contract.accepted = terms.title, terms.accepted
     contract.starts_on, contract.ends_on = terms.starts_on, terms.ends_on
     contract.partner_id = terms.partner_id or contract.partner_id

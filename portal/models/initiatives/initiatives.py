@@ -115,7 +115,7 @@ class InitiativeContract(Row):
 
     __tablename__ = "initiative_contract"
     __table_args__ = (
-        CheckConstraint("ends_on > starts_on", name="has_length"),
+        CheckConstraint("ends_on >= starts_on", name="has_length"),
         Index(None, "ends_on"),
     )
 

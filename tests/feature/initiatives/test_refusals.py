@@ -23,14 +23,16 @@ def test_an_initiative_that_was_asked_for_help_is_no_draft_again(browser, make, 
     assert expert.initiative.state is InitiativeState.RUNNING
 
 
-def test_a_contract_ends_after_its_first_day(browser, session, make, expert):
+def test_a_contract_ends_on_its_first_day_or_later(browser, session, make, expert):
     partner = make.InitiativePartner(initiative=expert.initiative)
     browser.sign_in(expert.person, now=NOW)
-    answers = {"title": "Licences", "starts_on": "2026-06-01", "ends_on": "2026-06-01"}
+    answers = {"title": "Licences", "starts_on": "2026-06-01", "ends_on": "2026-05-31"}
     page = browser.fill("initiatives.add_contract", answers, id=partner.id, expect=422)
-    assert "Choose a day after the first." in error_at(page, "ends_on")
+    assert "The last day must not come before the first." in error_at(page, "ends_on")
     assert typed_in(page).items() >= answers.items()
     assert count(session, InitiativeContract) == 0
+    browser.fill("initiatives.add_contract", answers | {"ends_on": "2026-06-01"}, id=partner.id)
+    assert count(session, InitiativeContract) == 1
 
 
 def test_who_is_to_work_in_an_initiative_needs_an_account(browser, session, expert):
