@@ -72,7 +72,11 @@ def term_between(days: SeatPeriod, *, zone: str, now: datetime) -> Term:
 
 def last_day_of_term(body: Body, first: date) -> date | None:
     """Return the last day of somebody whom a body appoints from a day on, if it says how long."""
-    return months_after(first, body.term_months) - DAY if body.term_months else None
+    if not body.term_months:
+        return None
+    then = months_after(first, body.term_months)
+    # A month that lacks the first day's number belongs to the term whole.
+    return then - DAY if then.day == first.day else then
 
 
 def reason_against_seat(

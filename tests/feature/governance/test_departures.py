@@ -6,9 +6,9 @@ from zoneinfo import ZoneInfo
 import pytest
 from sqlalchemy import select
 
-from portal.core.dates import months_after
 from portal.extensions import db
 from portal.governance.bodies import jobs
+from portal.governance.bodies.rules import last_day_of_term
 from portal.governance.bodies.service import departures
 from portal.governance.strategy import jobs as strategy_jobs
 from portal.members.merges import service as merges
@@ -115,7 +115,7 @@ def test_who_follows_somebody_that_left_has_the_rest_of_their_term(browser, make
     seat = make.BodySeat(body__term_months=12, starts_at=began - timedelta(days=100),
                          ends_at=days(-1), awaits_successor=True)  # fmt: skip
     page = browser.get("governance.hand_on_seat", id=seat.id)
-    last = months_after(today() - timedelta(days=100), 12) - timedelta(days=1)
+    last = last_day_of_term(seat.body, today() - timedelta(days=100))
     assert page.select_one("[name=ends_on]")["value"] == f"{last}"
 
 

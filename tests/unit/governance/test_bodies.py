@@ -144,3 +144,18 @@ def test_a_term_of_two_years_ends_the_day_before():
     body = Thing(term_months=24)
     assert rules.last_day_of_term(body, date(2024, 3, 1)) == date(2026, 2, 28)
     assert rules.last_day_of_term(Thing(term_months=None), date(2024, 3, 1)) is None
+
+
+@pytest.mark.parametrize(
+    ("first", "months", "last"),
+    [
+        ("2028-02-29", 24, "2030-02-28"),
+        ("2028-02-29", 48, "2032-02-28"),
+        ("2026-08-31", 6, "2027-02-28"),
+        ("2026-08-28", 6, "2027-02-27"),
+        ("2027-03-31", 18, "2028-09-30"),
+    ],
+)
+def test_a_term_from_a_day_that_its_last_month_lacks_ends_with_that_month(first, months, last):
+    found = rules.last_day_of_term(Thing(term_months=months), date.fromisoformat(first))
+    assert found == date.fromisoformat(last)
