@@ -1,7 +1,7 @@
 """The cluster that this portal serves, as every page needs it."""
 
 from collections.abc import Sequence
-from datetime import date, datetime, time, timedelta
+from datetime import UTC, date, datetime, time, timedelta
 from typing import Any, NamedTuple
 from uuid import UUID
 from zoneinfo import ZoneInfo
@@ -126,6 +126,11 @@ def today(*, now: datetime) -> date:
 def end_of_day(moment: datetime) -> datetime:
     """Return the last moment of the day on which a moment lies where the cluster is."""
     return datetime.combine(today(now=moment), time.max, ZoneInfo(zone()))
+
+
+def days_after(moment: datetime, days: int) -> datetime:
+    """Return the same time on the cluster's clock so many days on, also across summer time."""
+    return (moment.astimezone(ZoneInfo(zone())) + timedelta(days=days)).astimezone(UTC)
 
 
 def day_of(moment: SQLColumnExpression[datetime | None]) -> ColumnElement[date]:

@@ -138,6 +138,11 @@ def today() -> date:
     return clock.now().astimezone(ZoneInfo("Europe/Oslo")).date()
 
 
+def days_until(moment: datetime) -> int:
+    """Return how many days after today a moment lies."""
+    return (moment.astimezone(ZoneInfo("Europe/Oslo")).date() - today()).days
+
+
 def staff(*roles: str, **person: object) -> models.Person:
     """Make somebody who works for the cluster: `make.staff("programmes")`."""
     somebody = Person(**person)

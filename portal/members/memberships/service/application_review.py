@@ -39,7 +39,7 @@ from portal.models import (
 from portal.platform import audit, mail
 from portal.platform.approvals import still_counts
 from portal.platform.auth.who import actor_of
-from portal.platform.cluster import today
+from portal.platform.cluster import days_after, today
 from portal.platform.versions import require_version
 
 #: No membership is begun, and nothing put off, further ahead than this.
@@ -106,7 +106,7 @@ def ask_applicants(
     step = JOINING.make("ask", row, actor=actor, now=now)
     void_first_approval(row)
     row.deferred_until = None
-    row.answer_by = now + timedelta(days=answer_days)
+    row.answer_by = days_after(now, answer_days)
     db.session.add(
         JoiningMessage(
             application_id=row.id, person_id=actor.id, from_us=True, text=question, at=now,
@@ -171,7 +171,7 @@ def resume_application(
         require_no_request(row.organisation, RENEWS_INSTEAD)
     step = JOINING.make("resume", row, actor=actor, now=now)
     row.deferred_until = row.decided_at = row.decided_by_id = None
-    row.promised_at = now + timedelta(days=prices.joining_terms().promised_days)
+    row.promised_at = days_after(now, prices.joining_terms().promised_days)
     if declined:
         row.reason, row.reminded_at = "", None
         row.save_reason(None)
@@ -254,7 +254,7 @@ def approve_first(row: MembershipApplication, *, actor: Actor, now: datetime) ->
     promised_days = prices.joining_terms().promised_days
     step = JOINING.make("approve_first", row, actor=actor, now=now)
     if row.deferred_until:
-        row.promised_at = now + timedelta(days=promised_days)
+        row.promised_at = days_after(now, promised_days)
     row.deferred_until = None
     row.first_approved_by_id, row.first_approved_at = actor.id, now
     mail.queue(

@@ -1,7 +1,7 @@
 """What applicants do: begin, write, send, answer, withdraw."""
 
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import select
@@ -49,7 +49,7 @@ from portal.models import (
 )
 from portal.platform import audit, cluster, mail
 from portal.platform.audit import AuditContext
-from portal.platform.cluster import today
+from portal.platform.cluster import days_after, today
 from portal.platform.counters import take_next_number
 from portal.platform.organisations import require_unmerged
 from portal.platform.versions import require_version, short_hash
@@ -216,7 +216,7 @@ def submit_application(
     step = JOINING.make("submit", row, actor=actor, now=now)
     row.reference = f"JOIN-{day.year}-{number:04}"
     row.submitted_at, row.applicant_id, row.size = now, actor.id, size
-    row.promised_at = now + timedelta(days=promise.promised_days)
+    row.promised_at = days_after(now, promise.promised_days)
     row.price_ore, row.vat_code = (price.price_ore, price.vat_code) if price else (None, None)
     row.terms_revision_id = terms
     db.session.add(ConsentEvent(person_id=actor.id, revision_id=terms, at=now))
@@ -237,7 +237,7 @@ def answer_question(row: MembershipApplication, text: str, *, actor: Actor, now:
     lock_application(row)
     step = JOINING.make("answer", row, actor=actor, now=now)
     row.answer_by = row.reminded_at = None
-    again = now + timedelta(days=prices.joining_terms().promised_days)
+    again = days_after(now, prices.joining_terms().promised_days)
     row.promised_at = max(row.promised_at or again, again)
     db.session.add(
         JoiningMessage(

@@ -1,6 +1,6 @@
 """Becoming a member, as applicants live it."""
 
-from datetime import date, timedelta
+from datetime import date
 from zoneinfo import ZoneInfo
 
 import pytest
@@ -17,7 +17,7 @@ from portal.models import (
     SizeClass,
     VatCode,
 )
-from tests.factories.members import today
+from tests.factories.members import days_until, today
 from tests.feature.members.conftest import FACTS
 from tests.support.browser import filled_in
 
@@ -53,7 +53,7 @@ def test_a_founder_applies_from_the_page_with_prices(
     )  # fmt: skip
     assert (row.answers, row.form_version) == ({"why": "We make robots."}, 1)
     assert row.billing_email == "accounts@nordlys.example"
-    assert row.promised_at - row.submitted_at == timedelta(days=14)
+    assert days_until(row.promised_at) == 14
     kept = session.scalars(select(ConsentEvent.revision_id)).all()
     assert kept == [row.terms_revision_id]
     subjects = [letter.subject for letter in letters("kari@nordlys.example")]
@@ -200,7 +200,7 @@ def test_an_answer_brings_it_back_to_us(browser, session, open_question, founder
     browser.fill("members.answer_joining", {"text": "Five."}, id=open_question.id)
     row = only(session)
     assert (row.state, row.answer_by) == (JoiningState.SUBMITTED, None)
-    assert timedelta(days=13) < row.promised_at - clock.now() <= timedelta(days=14)
+    assert days_until(row.promised_at) == 14
     said = session.scalars(select(JoiningMessage.text).order_by(JoiningMessage.at)).all()
     assert "Five." in said
     assert [letter.subject for letter in letters(staff.email)] == ["Nordlys has answered"]

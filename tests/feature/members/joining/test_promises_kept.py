@@ -1,6 +1,6 @@
 """What pages and letters promise to applicants and staff comes true."""
 
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from sqlalchemy import select
@@ -9,7 +9,7 @@ from portal.core import clock
 from portal.extensions import db
 from portal.members.privacy.retention.rules import empty_applications
 from portal.models import JoiningState, Membership, VatCode
-from tests.factories.members import today
+from tests.factories.members import days_until, today
 
 
 def text_of(page):
@@ -136,3 +136,18 @@ def test_three_years_are_not_said_to_cost_one(browser, submission, staff, tier, 
     answers = {"tier": str(tier.id), "to_on": str(today() + timedelta(days=1095))}
     browser.fill("members.start_membership", answers, slug=submission.organisation.slug)
     assert "A year costs NOK 12,000" in " ".join(letters(founder.email)[0].text.split())
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("now", ["2027-10-25T00:30+02:00", "2027-03-22T23:30+01:00"])
+def test_days_to_answer_are_as_many_when_summer_time_begins_or_ends(
+    browser, submission, founder, staff, at, now
+):
+    at(datetime.fromisoformat(now).astimezone(UTC))
+    submission.promised_at = clock.now()
+    browser.sign_in(staff)
+    browser.fill("members.ask_joining", {"question": "Who?"}, id=submission.id)
+    assert days_until(submission.answer_by) == 60
+    browser.sign_in(founder)
+    browser.fill("members.answer_joining", {"text": "We"}, id=submission.id)
+    assert days_until(submission.promised_at) == 14

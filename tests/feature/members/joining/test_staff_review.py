@@ -17,7 +17,7 @@ from portal.models import (
     MembershipYear,
     VatCode,
 )
-from tests.factories.members import LONG_AGO, today
+from tests.factories.members import LONG_AGO, days_until, today
 from tests.support.statements import recorded_statements
 
 
@@ -170,7 +170,7 @@ def test_a_question_reaches_the_applicants_with_its_last_day(
     browser.fill("members.ask_joining", {"question": ""}, id=submission.id, expect=422)
     browser.fill("members.ask_joining", {"question": "Who owns you?"}, id=submission.id)
     row = only(session)
-    assert timedelta(days=59) < row.answer_by - clock.now() <= timedelta(days=60)
+    assert days_until(row.answer_by) == 60
     [letter] = letters("kari@nordlys.example")
     assert letter.subject == f"A question about your application ({submission.reference})"
     assert "“Who owns you?”" in letter.text
