@@ -14,7 +14,7 @@ TODAY = NOW.date()
 pytestmark = pytest.mark.both_databases
 
 
-def test_only_a_proof_makes_a_member_a_committed_one(read, make, member, session):
+def test_only_a_proof_makes_a_member_a_committed_one(read, reading, make, member, session):
     nordlys, fjord = member("Nordlys"), member("Fjord")
     member("Bare navnet")
     assert read("committed_share") == (0, [])
@@ -28,10 +28,12 @@ def test_only_a_proof_makes_a_member_a_committed_one(read, make, member, session
     assert read("committed_members") == (2, ["Fjord", "Nordlys"])
     assert read("committed_share", "missing")[1] == ["Bare navnet"]
     assert read("committed_members", "missing")[1] == ["Bare navnet"]
+    proofs = [row.about for row in reading("committed_share").counted]
+    assert proofs == ["Has a project", "Accepted the terms"]
 
 
 def test_an_agreement_of_membership_on_paper_is_a_proof_once_staff_note_it(
-    read, make, member, browser
+    read, make, member, browser, at
 ):
     nordlys = member("Nordlys")
     member("Fjord")
@@ -39,6 +41,22 @@ def test_an_agreement_of_membership_on_paper_is_a_proof_once_staff_note_it(
     browser.sign_in(make.staff("membership"))
     browser.fill("members.note_agreement", {"agreement_on": "2026-05-11"}, slug=nordlys.slug)
     assert read("committed_share") == (50, ["Nordlys"])
+    at(NOW - timedelta(days=1))
+    assert read("committed_share") == (0, [])
+
+
+def test_who_gave_notice_keeps_the_proof_to_the_last_day_and_not_beyond(
+    read, make, member, session
+):
+    nordlys = member("Nordlys")
+    first = session.scalars(select(Membership)).one()
+    first.agreement_on, first.end_reason = date(2026, 1, 1), EndReason.RESIGNED
+    first.ends_on = TODAY + timedelta(days=1)
+    assert read("committed_share") == (100, ["Nordlys"])
+    first.ends_on = TODAY
+    back = make.Membership(organisation=nordlys)
+    make.MembershipPeriod(membership=back, from_on=TODAY, to_on=date(2027, 1, 1))
+    assert read("committed_share") == (0, [])
 
 
 def test_who_left_and_came_back_needs_a_new_proof(read, make, member):
@@ -66,7 +84,9 @@ def test_a_contract_is_a_proof_while_it_runs_with_a_partner(read, make, member):
     centre = make.Initiative(state="ended")
     partner = make.InitiativePartner(initiative=centre, organisation=member("Nordlys"))
     runs = {"starts_on": date(2026, 1, 1), "ends_on": TODAY}
-    make.InitiativeContract(partner=partner, **runs)
+    contract = make.InitiativeContract(partner=partner, **runs)
+    assert read("committed_members") == (1, ["Nordlys"])
+    contract.starts_on, contract.ends_on = TODAY, date(2027, 1, 1)
     assert read("committed_members") == (1, ["Nordlys"])
     partner.left_on = TODAY
     assert read("committed_members") == (0, [])
@@ -79,6 +99,14 @@ def test_businesses_are_companies_and_start_ups(read, member):
     assert read("business_share") == (66.67, ["Company", "Start-up", "Research or education"])
     member("Kommunen", kind=OrganisationKind.PUBLIC)
     assert read("business_share")[0] == 50
+
+
+def test_businesses_are_a_kind_of_members_only_where_there_is_one(reading, member):
+    for kind in ("research", "public"):
+        member(kind, kind=kind)
+    assert reading("business_share").numbers["kinds"] == 2
+    member("Nordlys", kind="company")
+    assert reading("business_share").numbers["kinds"] == 3
 
 
 def test_who_did_not_renew_has_left_when_the_days_of_grace_are_over(read, make, member, session):
@@ -105,6 +133,29 @@ def test_who_is_suspended_or_merged_did_not_leave(read, member, session):
     rests.suspended_from = merged.ends_on = left.ends_on = TODAY - timedelta(days=9)
     merged.end_reason, left.end_reason = EndReason.MERGED, EndReason.RESIGNED
     assert read("members_stayed") == (66.67, ["Rests", "Stays"])
+
+
+def test_a_merge_that_is_still_to_come_changes_nothing_about_who_stayed(
+    read, make, member, session
+):
+    stays = member("Stays", from_on=date(2025, 1, 1))
+    member("Lapsed", from_on=date(2025, 1, 1), to_on=date(2026, 1, 1))
+    for row in session.scalars(select(Membership)).all():
+        row.ends_on, row.end_reason = TODAY + timedelta(days=1), EndReason.MERGED
+    make.Membership(organisation=stays, ends_on=TODAY, end_reason=EndReason.MERGED)  # its double
+    assert read("members_stayed") == (50, ["Stays"])
+
+
+@pytest.mark.parametrize(("gap", "committed"), [(60, 1), (61, 0)])
+def test_a_proof_outlives_a_merge_if_the_other_began_as_the_days_of_grace_ended(
+    read, make, member, gap, committed
+):
+    nordlys, first = member("Nordlys", from_on=TODAY), date(2025, 1, 1)
+    merged = make.Membership(
+        organisation=nordlys, agreement_on=first, ends_on=TODAY, end_reason=EndReason.MERGED
+    )
+    make.MembershipPeriod(membership=merged, from_on=first, to_on=TODAY - timedelta(days=gap))
+    assert read("committed_members")[0] == committed
 
 
 def test_who_leaves_after_a_merge_has_left_and_needs_a_new_proof(

@@ -8,7 +8,7 @@ from sqlalchemy.exc import IntegrityError
 
 from portal.excellence.indicators.presentation import write_table
 from portal.excellence.indicators.service import readings
-from portal.models import EvidenceDocument, Indicator, OfficePost, OfficeTraining
+from portal.models import EvidenceDocument, Indicator, Membership, OfficePost, OfficeTraining
 from portal.platform.database import transaction
 from portal.platform.personal_data import DataSubject, exported_categories
 from tests.feature.excellence.indicators.conftest import NOW
@@ -47,7 +47,10 @@ def test_the_office_is_a_year_older_on_its_founding_day_and_not_before(read, des
 
 def test_posts_count_by_their_share_and_days(read, desk, make, member, session, office):
     for number in range(10):
-        member(f"Member {number}")
+        member(f"Member {number}", from_on=date(2026, 5, 1))
+    renewed = session.scalars(select(Membership)).first()  # last year's is in its days of grace
+    make.MembershipPeriod(membership=renewed, from_on=date(2025, 5, 1), to_on=date(2026, 5, 1))
+    assert read("posts_per_50_members")[0] is None
     post = {"person_id": office.id, "title": "Adviser", "percent": "80"}
     desk.fill("label.add_post", post | {"from_on": "2025-05-01", "last_on": ""})
     assert read("posts_per_50_members") == (4, ["Adviser"])
