@@ -9,14 +9,13 @@ from portal.models import BallotState, BodyKind, BodyMeetingState, OrganisationK
 from tests.feature.excellence.indicators.conftest import NOW
 
 TODAY = NOW.date()
+TOOK_PLACE = (BodyMeetingState.HELD, BodyMeetingState.MINUTED, BodyMeetingState.APPROVED)
 
 pytestmark = pytest.mark.both_databases
 
 
-def held(make, body, days):
-    return make.BodyMeeting(
-        body=body, starts_at=NOW - timedelta(days=days), state=BodyMeetingState.HELD
-    )
+def held(make, body, days, state=BodyMeetingState.HELD):
+    return make.BodyMeeting(body=body, starts_at=NOW - timedelta(days=days), state=state)
 
 
 def test_a_body_decides_with_a_mandate_a_vote_and_a_meeting(read, make):
@@ -27,6 +26,10 @@ def test_a_body_decides_with_a_mandate_a_vote_and_a_meeting(read, make):
     held(make, board, 400)
     assert read("deciding_bodies") == (0, [])
     held(make, board, 30)
+    assert read("deciding_bodies") == (1, ["Board"])
+    board.mandate_en = board.mandate_nb = ""
+    assert read("deciding_bodies") == (0, [])
+    board.mandate_nb = "Det leder klyngen."
     assert read("deciding_bodies") == (1, ["Board"])
     board.dissolved_on = TODAY
     assert read("deciding_bodies") == (0, [])
@@ -60,9 +63,14 @@ def test_a_working_group_met_twice_in_a_year(read, make):
     group = make.Body(kind=BodyKind.WORKING_GROUP, name_en="Streaming")
     held(make, group, 30)
     held(make, group, 366)
-    assert read("working_groups") == (0, [])
-    held(make, group, 60)
-    assert read("working_groups") == (1, ["Streaming"])
+    for state in (BodyMeetingState.CALLED, BodyMeetingState.CANCELLED):
+        held(make, group, 45, state)
+    make.Body(kind=BodyKind.BOARD)
+    assert read("working_groups", "missing") == (0, ["Streaming"])
+    second = held(make, group, 60)
+    for state in TOOK_PLACE:
+        second.state = state
+        assert read("working_groups") == (1, ["Streaming"])
 
 
 @pytest.fixture
@@ -115,10 +123,12 @@ def test_figures_are_monitored_and_targets_met_by_what_was_read(read, make, stra
     fair, fewer = (make.StrategyAction(title_en=name, **words) for name in ("Fair", "Fewer"))
     fewer.start, fewer.target = 60_00, 20_00
     make.StrategyAction(title_en="Next year", **(words | {"due_on": date(2027, 1, 1)}))
+    make.StrategyAction(title_en="No figure", **(words | {"start": None, "target": None}))
     make.StrategyReading(action_id=fair.id, value=None, note="No news.", read_on=TODAY)
-    assert read("monitored_targets") == (0, [])
+    assert read("monitored_targets", "missing") == (0, ["Fair", "Fewer", "Next year"])
     assert read("targets_met") == (0, [])
     make.StrategyReading(action_id=fair.id, value=61_00, read_on=TODAY)
+    make.StrategyReading(action_id=fair.id, read_on=date(2025, 1, 1))  # entered afterwards
     assert read("monitored_targets") == (1, ["Fair"])
     assert read("targets_met") == (50, ["Fair"])
     make.StrategyReading(action_id=fewer.id, value=20_00, read_on=TODAY)
@@ -152,7 +162,7 @@ def test_a_consultation_that_is_open_is_not_listed_as_closed(app):
         assert write_table(listed, "strategy_process")[0] == ("What", "Last day", "Answers")
 
 
-def test_members_were_heard_and_said_how_satisfied_they_are(read, make, at):
+def test_members_were_heard_and_said_how_satisfied_they_are(read, reading, make, at):
     days = {"opens_on": date(2026, 3, 1), "closes_on": date(2026, 3, 31)}
     asked = make.Consultation(title_en="How are we?", **days)
     question = make.ConsultationQuestion(consultation=asked, kind="rating", satisfaction=True)
@@ -171,6 +181,7 @@ def test_members_were_heard_and_said_how_satisfied_they_are(read, make, at):
     assert read("strategy_process")[0] == 0
     make.Strategy(state="draft", resolution=None)
     assert read("strategy_process") == (1, ["How are we?"])
+    assert reading("strategy_process").numbers == {"consultations": 1, "voices": 1}
     asked.asks_members = False
     assert read("strategy_process") == (0, [])
     asked.asks_members = True
@@ -185,6 +196,17 @@ def test_members_were_heard_and_said_how_satisfied_they_are(read, make, at):
     assert read("strategy_process")[0] == 1
     at(datetime(2029, 3, 31, 10, tzinfo=UTC))
     assert read("strategy_process") == (0, [])
+
+
+def test_satisfaction_is_that_of_the_last_consultation_that_is_over(read, make, at):
+    for closes_on, sent_at in ((date(2025, 5, 11), None), (TODAY, NOW)):
+        asked = make.Consultation(opens_on=closes_on - timedelta(days=9), closes_on=closes_on)
+        question = make.ConsultationQuestion(consultation=asked, kind="rating", satisfaction=True)
+        response = make.ConsultationResponse(consultation=asked, sent_at=sent_at)
+        make.ConsultationAnswer(response=response, question=question, number=4, text="")
+    assert read("satisfaction_answers") == (0, ["2025"])
+    at(NOW + timedelta(days=1))
+    assert read("satisfaction_answers") == (100, ["2026", "2025"])
 
 
 def test_a_strategy_its_plan_and_its_figures_are_of_today(read, make, at, strategy):
@@ -237,6 +259,9 @@ def test_partners_in_innovation_are_no_companies_of_ours(read, make):
     for name in ("berlin  cluster", "COLLEGE", "test cluster"):  # the last is our own
         make.InitiativePartner(created_at=NOW, initiative=centre, organisation=None, name=name)
     assert read("innovation_partners") == (2, ["Berlin Cluster", "College"])
+    for kind in (OrganisationKind.PUBLIC, OrganisationKind.ASSOCIATION, OrganisationKind.FINANCE):
+        make.InitiativePartner(created_at=NOW, initiative=centre, organisation__kind=kind)
+    assert read("innovation_partners")[0] == 4
 
 
 def test_the_targets_of_the_former_strategy_count_until_the_new_one_has_one_due(read, make):
@@ -248,6 +273,7 @@ def test_the_targets_of_the_former_strategy_count_until_the_new_one_has_one_due(
     ended = date(year - 1, 12, 31)
     met = make.StrategyAction(aim__strategy=former, title_en="A fair", due_on=ended)
     make.StrategyReading(action_id=met.id, value=61_00, read_on=ended)
+    make.StrategyAction(aim=met.aim, due_on=date(year, 1, 1))  # replaced before its day
     new = make.Strategy(first_year=year, last_year=year + 3, resolution__decided_on=ended)
     coming = make.StrategyAction(aim__strategy=new, due_on=TODAY + timedelta(days=1))
     assert read("targets_met") == (100, ["A fair"])
@@ -286,6 +312,7 @@ def test_a_board_in_which_nobody_has_a_vote_decides_nothing(read, make):
     held(make, board, 30)
     observer = make.BodySeat(body=board, votes=False)
     make.BodySeat(body=board, ends_at=NOW - timedelta(days=9))
+    make.BodySeat(body__kind=BodyKind.WORKING_GROUP)
     assert read("deciding_bodies", "missing") == (0, ["Board"])
     observer.votes = True
     assert read("deciding_bodies") == (1, ["Board"])
@@ -309,10 +336,12 @@ def test_a_strategy_is_in_force_to_the_end_of_its_last_year(read, make, at, stra
 
 
 def test_a_cancelled_meeting_makes_no_members_work_together(read, make, member):
-    fjord, group = member("Fjord"), make.Body(kind=BodyKind.WORKING_GROUP)
+    fjord, group = member("Fjord"), make.Body(kind=BodyKind.COMMITTEE)
     make.BodySeat(body=group, person=make.colleague(fjord), organisation=fjord)
     meeting = held(make, group, 30)
-    assert read("members_cooperating") == (100, ["Fjord"])
+    for state in TOOK_PLACE:
+        meeting.state = state
+        assert read("members_cooperating") == (100, ["Fjord"])
     meeting.state = BodyMeetingState.CANCELLED
     assert read("members_cooperating") == (0, [])
 
@@ -326,6 +355,8 @@ def test_an_old_vote_and_what_another_body_resolved_show_no_life(read, make):
     for _each in range(2):
         resolution = make.Resolution(body=group, decided_on=TODAY)
         make.WrittenProcedure(body=group, state="decided", resolution=resolution)
+    lately = {"opens_at": NOW - timedelta(days=9), "closes_at": NOW, "certified_at": NOW}
+    make.Ballot(body=make.Body(kind=BodyKind.ASSEMBLY), state=BallotState.CERTIFIED, **lately)
     assert read("deciding_bodies") == read("working_groups") == (0, [])
 
 
@@ -343,6 +374,7 @@ def test_a_target_that_was_met_on_its_day_stays_met(make, read, in_time, later, 
     action = make.StrategyAction(aim__strategy=plan, start=20_00, target=60_00, due_on=due)
     make.StrategyReading(action_id=action.id, value=in_time, read_on=due)
     make.StrategyReading(action_id=action.id, value=None, note="No news.", read_on=due)
+    make.StrategyReading(action_id=action.id, value=30_00, read_on=date(2024, 6, 1))
     assert read("targets_met")[0] == share
     make.StrategyReading(action_id=action.id, value=later, read_on=date(2026, 4, 1))
     assert read("targets_met")[0] == share
