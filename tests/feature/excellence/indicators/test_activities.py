@@ -17,6 +17,7 @@ def test_activities_are_all_that_was_offered_in_a_year(read, make):
     for name, days, more in (
         ("Fair", 30, {}),
         ("Years ago", 400, {}),
+        ("Under way", 0, {}),
         ("Called off", 20, {"state": "cancelled", "cancelled_at": NOW - timedelta(days=21)}),
     ):
         begins = NOW - timedelta(days=days)
@@ -27,11 +28,13 @@ def test_activities_are_all_that_was_offered_in_a_year(read, make):
         )  # fmt: skip
     value, names = read("activities")
     assert (value, names[-1]) == (1, "Fair")
-    make.CohortSession(starts_at=NOW - timedelta(days=3))
-    make.MentorSession(
-        state=SessionState.HELD, starts_at=NOW - timedelta(days=3),
-        participation=make.Participation(), mentor_confirmed_at=NOW,
-    )  # fmt: skip
+    make.CohortSession(starts_at=NOW + timedelta(days=3))
+    for days in (3, 365):
+        make.CohortSession(starts_at=NOW - timedelta(days=days))
+        make.MentorSession(
+            state=SessionState.HELD, starts_at=NOW - timedelta(days=days),
+            participation=make.Participation(), mentor_confirmed_at=NOW,
+        )  # fmt: skip
     assert read("activities")[0] == 3
     promised = make.HelpRequest(state=HelpState.AGREED)
     make.HelpRequest(state=HelpState.DELIVERED, delivered_on=date(2025, 5, 11))  # a year ago
@@ -57,6 +60,12 @@ def test_a_month_that_just_began_lacks_no_news_yet(read, make, at):
     make.story(published_at=datetime(2027, 1, 1, 10, tzinfo=UTC))
     value, months = read("months_with_news")
     assert (value, months[0], months[-1]) == (12, "2027-01", "2026-02")
+
+
+def test_the_oldest_month_counts_from_its_first_hour_where_the_cluster_is(reading, make):
+    for hour in (21, 22):  # May begins at 22 o'clock UTC
+        make.story(published_at=datetime(2025, 4, 30, hour, 30, tzinfo=UTC))
+    assert reading("months_with_news").numbers == {"months": 1, "articles": 1, "english": 1}
 
 
 def test_a_story_about_a_member_in_two_languages_counts_once(read, make):
