@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from portal.excellence.assessments.queries.results import results_by_year
 from portal.excellence.indicators.service import readings
-from portal.models import Assessment, AuditEvent
+from portal.models import Assessment, AssessmentPack, AuditEvent
 from portal.platform import jobs
 from tests.factories.base import days
 
@@ -157,7 +157,9 @@ def test_a_frozen_value_and_its_list_stay_when_the_records_change(
         make.InitiativePartner(organisation=member, created_at=days(-9))
 
     commit("Nordlys")
+    make.voting_member(display_name="No proof")
     browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
+    assert "No proof" not in str(session.scalar(select(AssessmentPack.content)))
     commit("Latecomer")
     browser.send("label.read")
     with app.app_context():

@@ -385,6 +385,25 @@ def test_an_expert_who_comes_again_leaves_the_scores_of_last_time(browser, sessi
     assert session.scalars(select(ExpertScore)).one().expert == again
 
 
+def test_nothing_that_was_said_last_time_shows_in_this_assessment(
+    browser, make, office, frozen, expert, indicators
+):
+    last_time = make.FrozenAssessment(
+        indicator_set=frozen.indicator_set, state="passed", created_at=days(-800),
+        visit_starts_at=days(-702), visit_ends_at=days(-700),
+    )  # fmt: skip
+    earlier = make.AssessmentExpert(assessment=last_time, person=expert.person)
+    make.ExpertScore(expert=earlier, indicator=indicators[0], comment="Thin back then")
+    make.ExpertQuestion(expert=earlier, indicator=indicators[0], question="Who signed back then?")
+    browser.sign_in(expert.person)
+    assert (
+        "back then" not in browser.get("assessments.pack_question", id=frozen.id, position=1).text
+    )
+    frozen.visit_starts_at, frozen.visit_ends_at = days(-3), days(-1)
+    browser.sign_in(office)
+    assert "back then" not in browser.get("assessments.result", id=frozen.id).text
+
+
 def test_an_expert_goes_on_with_the_unread_and_then_with_the_unscored(browser, make, indicators):
     content = evidence(indicators[0])
     content["questions"].append(evidence(indicators[1])["questions"][0] | {"code": "1.2"})
