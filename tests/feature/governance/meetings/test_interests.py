@@ -468,3 +468,15 @@ def test_a_second_interest_is_kept_though_its_words_stand_in_the_first(browser, 
         browser.fill("governance.step_out", said, id=loan.id)
     [noted] = browser.get("governance.step_out", id=loan.id).select("main .rows .said")
     assert noted.text == "Nordlys Holding\nNordlys"
+
+
+def test_unsent_minutes_and_the_interests_of_others_are_for_those_who_lead(
+    browser, loan, per, eva, kari
+):
+    interest = {"person_id": str(per.id), "reason": "His brother’s bank."}
+    browser.fill("governance.step_out", interest, id=loan.id)
+    for reader, reads in ((kari, True), (eva, False)):
+        browser.sign_in(reader)
+        meeting = browser.get("governance.meeting", id=loan.meeting_id)
+        assert ("Per objected." in meeting.text) is reads
+        assert (interest["reason"] in browser.get("governance.step_out", id=loan.id).text) is reads

@@ -166,3 +166,13 @@ def test_letting_back_into_a_proposal_takes_no_other_answer_away(browser, make, 
     browser.sign_in(kari)
     where = {"id": asked.id, "person_id": seat.person_id}
     browser.send("governance.let_back_in_writing", expect=404, **where)
+
+
+def test_while_a_proposal_is_open_only_who_leads_reads_who_stepped_out(browser, make, kari, elect):
+    seat = elect("Per Dahl")
+    procedure = make.WrittenProcedure(body=seat.body)
+    make.WrittenAnswer(procedure=procedure, seat=seat, choice=WrittenChoice.STEPPED_OUT)
+    for reader, reads in ((kari, True), (elect("Eva Moe").person, False)):
+        browser.sign_in(reader)
+        page = browser.get("governance.procedure", id=procedure.id).main.text
+        assert ("Let back in" in page, "Has answered" in page) == (reads, not reads)

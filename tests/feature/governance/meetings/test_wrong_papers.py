@@ -91,3 +91,10 @@ def test_who_reads_the_papers_of_their_own_body_gets_none_of_another(
     of_item, of_proposal = session.scalars(select(StoredFile.id))
     for id in (of_item, of_proposal):
         browser.get("files.show", id=id, expect=404)
+
+
+def test_a_paper_is_taken_away_only_at_the_address_of_its_item(browser, make, meeting, paper_id):
+    loan, other = meeting.items[0], make.AgendaItem(meeting=meeting, position=2)
+    browser.fill("governance.edit_item", {"paper": payslip()}, id=other.id)
+    browser.send("governance.remove_paper", id=other.id, paper_id=paper_id, expect=404)
+    browser.send("governance.remove_paper", id=loan.id, paper_id=paper_id)
