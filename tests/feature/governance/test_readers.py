@@ -71,3 +71,12 @@ def test_a_public_strategy_names_owners_and_closed_groups_only_to_who_may_know_t
         browser.get("governance.strategy_action", id=action.id),
     ):
         assert [name for name in ("Per Dahl", "Takeover") if name in page.text] == reads
+
+
+def test_whom_members_send_to_a_public_assembly_is_not_told_to_any_account(browser, make):
+    assembly = make.Body(kind=BodyKind.ASSEMBLY, audience=GovernanceAudience.EVERYBODY)
+    liv = make.colleague(make.voting_member(), name="Liv Moe")
+    for reader, reads in ((make.colleague(make.voting_member()), True), (make.Person(), False)):
+        browser.sign_in(reader)
+        page = browser.get("governance.people_of_body", slug=assembly.slug)
+        assert (liv.name in page.main.text) is reads

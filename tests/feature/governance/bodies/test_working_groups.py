@@ -204,6 +204,7 @@ def test_a_withdrawn_request_leaves_the_desk_of_the_chair(browser, make, member)
     chair = make.BodySeat(body=group, role=SeatRole.CHAIR).person
     make.BodySeat(body=group, role=SeatRole.SECRETARY, ends_at=days(-1))
     make.BodySeat(body=group, role=SeatRole.VICE_CHAIR, person__state="blocked")
+    make.BodySeat(body=group, role=SeatRole.MEMBER)
     browser.sign_in(member)
     browser.fill("governance.join_body", {}, slug="captions")
     assert browser.session.scalars(select(OutgoingMail.person_id)).all() == [chair.id]

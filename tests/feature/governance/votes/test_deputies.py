@@ -313,3 +313,15 @@ def test_who_cannot_sign_in_stands_in_for_no_other_member(browser, make, ballot,
     make.MembershipTerms(outside_deputies=True)
     named = {"address": make.colleague(make.voting_member(), **account).email}
     browser.fill("governance.name_deputy", named, id=ballot.id, slug="strime", expect=422)
+
+
+def test_a_deputy_gets_no_letter_when_another_vote_opens(app, session, make, cai, ballot):
+    other = make.ballot(body=ballot.body, title_en="Higher fees")
+    session.commit()
+    with app.app_context():
+        jobs.open_and_close()
+        jobs.write_to_voters()
+    letters = select(OutgoingMail.person_id).where(OutgoingMail.subject.contains(other.title_en))
+    readers = session.scalars(letters).all()
+    assert readers
+    assert cai.id not in readers

@@ -238,6 +238,7 @@ def test_the_candidate_of_a_draft_does_not_hear_of_it_when_another_vote_is_annou
     option = make.BallotOption(ballot=draft, answer="candidate", person=make.Person())
     other = make.ballot("draft", body=draft.body, opens_at=days(2))
     office.send("governance.schedule_ballot", id=other.id)
+    office.send("governance.remove_candidate", id=other.id, option_id=option.id, expect=404)
     office.send("governance.remove_candidate", id=draft.id, option_id=option.id)
     assert session.scalars(select(OutgoingMail)).all() == []
 

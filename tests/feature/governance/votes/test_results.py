@@ -35,11 +35,13 @@ def office(make):
 def test_nobody_reads_what_was_chosen_while_it_is_open(browser, make, office, vote, members):
     ballot, member = make.ballot(), members[0]
     vote(ballot, member, "against")
-    for reader in (office, make.staff("administrator"), make.colleague(members[1])):
+    other = make.colleague(members[1])
+    for reader in (office, make.staff("administrator"), other):
         browser.sign_in(reader)
         page = browser.get("governance.ballot", id=ballot.id)
         assert "1 of 3 votes" in page.main.text
         assert "Result" not in page.main.text
+        assert ("What happened" in page.main.text) is (reader is not other)
     browser.sign_in(office)
     page = browser.get("governance.protocol", id=ballot.id)
     assert member.display_name in page.main.text
