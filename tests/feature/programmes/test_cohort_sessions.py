@@ -438,3 +438,13 @@ def test_a_cancelled_session_is_no_activity_of_the_cluster(app, session, make, c
     session.commit()
     with app.app_context():
         assert activities(indicators.as_of(now=days(0))).numbers["others"] == 1
+
+
+def test_a_company_does_not_read_which_others_came(browser, make, team, cohort, place, founder):
+    absent = make.Participation(cohort=cohort, joined_on=days(-30).date()).organisation
+    held = make.CohortSession(cohort=cohort, starts_at=days(-1))
+    browser.sign_in(team)
+    browser.fill("programmes.attendance", {"came": str(place.id)}, id=held.id)
+    assert absent.display_name in browser.get("programmes.cohort_session", id=held.id).text
+    browser.sign_in(founder)
+    assert absent.display_name not in browser.get("programmes.cohort_session", id=held.id).text

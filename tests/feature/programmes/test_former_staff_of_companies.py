@@ -4,6 +4,8 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import Affiliation
+from tests.factories.base import days
+from tests.feature.programmes.records import mails
 from tests.support.own_data import in_copy
 
 
@@ -53,3 +55,14 @@ def test_who_left_reads_no_later_purchase_reference(
     page = browser.get("events.delegate", id=own.id).text
     read = page if where == "page" else str(in_copy(app, anna, "event_registrations"))
     assert "PO-LATER" not in read
+
+
+def test_who_saw_to_a_milestone_and_has_left_is_not_told_the_verdict(
+    browser, session, make, company, founder, team
+):
+    anna = make.Affiliation(organisation=company, ends_at=days(-1)).person
+    place = make.Participation(organisation=company, state="active", responsible=founder)
+    milestone = make.Milestone(participation=place, state="submitted", owner=anna)
+    browser.sign_in(team)
+    browser.fill("programmes.judge_milestone", {"verdict": "achieved"}, id=milestone.id)
+    assert [to for to, _subject in mails(session)] == [founder.email]

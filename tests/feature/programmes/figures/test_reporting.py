@@ -264,6 +264,8 @@ def test_a_company_that_owes_much_is_called_once_and_has_one_line_on_its_desk(
     assert sum(subject.startswith("Call") for _address, subject in mails(session)) == 1
     browser.sign_in(founder)
     assert browser.get("site.desk").text.count("Tell a few figures") == 1
+    browser.sign_in(make.colleague(make.Organisation()))
+    assert "Tell a few figures" not in browser.get("site.desk").text
 
 
 def test_the_team_calls_where_the_manager_has_left(

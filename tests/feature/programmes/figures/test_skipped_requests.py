@@ -76,6 +76,7 @@ def test_the_page_of_the_company_asks_for_nothing_replaced(browser, skipped, fou
         browser.sign_in(reader)
         page = browser.get("programmes.participation", id=skipped.participation_id)
         assert (button in page.text) is (kind != "replaced")
+        assert reader is founder or not page.select("a[href^='/figures/']")
 
 
 @pytest.mark.both_databases

@@ -183,3 +183,10 @@ def test_it_stays_there_while_the_manager_waits_to_join_after_a_merge(
     assert "meet the companies?" in browser.get("site.desk").text
     browser.sign_in(cohort.manager)
     assert "meet the companies?" not in browser.get("site.desk").text
+
+
+def test_another_company_does_not_find_it_on_the_mentors_page(browser, make, cohort, mentor, hour):
+    other = make.Participation(cohort=cohort, state="active")
+    browser.sign_in(make.colleague(other.organisation))
+    page = browser.get("mentors.mentor", id=mentor.id)
+    assert hour.participation.organisation.display_name not in page.text
