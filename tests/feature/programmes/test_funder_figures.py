@@ -261,3 +261,16 @@ def test_who_was_asked_in_december_is_silent_once_their_time_is_over(
     report = made(app, browser, session, programme, from_on="2025-01-01", to_on="2025-12-31")
     [row] = [each for each in workbook_of(browser, report)["Numbers"] if each[1] == figure.name_en]
     assert row[-1] == f"{covers} companies"
+
+
+def test_a_draft_leads_nobody_to_the_figures_of_their_own_company(
+    app, browser, session, make, team, programme, places, report_jobs
+):
+    for place in places[:2]:
+        report_jobs(place, 2, 3)
+    make.Affiliation(person=team, organisation=places[0].organisation)
+    browser.sign_in(team)
+    report = made(app, browser, session, programme)
+    page = browser.get("programmes.funder_report", id=report.id)
+    (link,) = page.select("a[href*='/figure-requests/']")
+    browser.open("GET", link["href"])

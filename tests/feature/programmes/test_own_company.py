@@ -46,6 +46,7 @@ def test_the_page_of_aid_has_no_buttons_about_the_own_company(browser, session, 
     make.Affiliation(person=team, organisation=company)
     page = browser.get("aid.index")
     assert not any(links_to(page, address) for address in addresses)
+    browser.send("aid.confirm_link", id=link.id, expect=403)
 
 
 def test_a_note_on_who_controls_the_own_company_is_for_others(browser, make, team):

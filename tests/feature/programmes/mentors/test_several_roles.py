@@ -11,6 +11,7 @@ from tests.feature.programmes.records import mails
 def joined(make, place, company, mentoring, ola):
     """The mentor has come to sign for the company, which has named nobody as responsible."""
     make.Affiliation(person=ola, organisation=company, role="representative")
+    make.colleague(company, "member")  # who does not bind it gets no letter
     place.responsible = None
 
 
@@ -62,13 +63,14 @@ def test_a_mentor_who_is_an_editor_finds_their_week_on_the_desk(browser, make):
 
 @pytest.mark.both_databases
 def test_others_say_what_counts_where_the_manager_was_the_mentor(browser, make, place, team):
-    make.MentorSession(
+    disputed = make.MentorSession(
         mentor=make.Mentor(person=team), participation=place, state=SessionState.HELD,
         starts_at=days(-9), mentor_said=SessionWord.HELD, mentor_confirmed_at=days(-8),
         company_said="company",
     )  # fmt: skip
     browser.sign_in(team)
     assert "The two say different things." not in browser.get("site.desk").text
+    browser.get("mentors.settle", id=disputed.id, expect=403)
     browser.sign_in(make.staff("programmes"))
     assert "The two say different things." in browser.get("site.desk").text
 
