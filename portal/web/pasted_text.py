@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 BULLET = re.compile(
     r"\A([ \t]*)(?:([•▪●‣■\uf0b7])[ \t]*|([◦○])[ \t]*|·[ \t]+|[-–*§]\t+|(o)\t+)(?=\S)"
 )
-NUMBERED = re.compile(r"\A([ \t]*)([0-9]{1,9})([.)])(?=[ \t])")
+NUMBERED = re.compile(r"\A([ \t]*)([0-9]{1,9})([.)])(?!\S)")
 ITEM = re.compile(r"\A[ \t]*(?:[-*]|[0-9]{1,9}[.)])[ \t]")
 #: More than a number is no quotation, and a plus says more than a bullet.
 SIGN = re.compile(r"\A([ \t]*)(>(?=[ \t]*[0-9])|\+(?=[ \t]))")

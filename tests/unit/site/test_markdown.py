@@ -80,6 +80,7 @@ def test_a_programme_pasted_from_word_stays_as_it_is():
     [
         "17. mai\n1. juni",
         "1. desember\n15. desember",
+        "Founded in\n\n2019.",
         "> 100 guests",
         "[1]: https://x.no",
         "Day\n===",
@@ -96,7 +97,7 @@ def test_numbers_that_count_on_are_a_list():
 
 
 @settings(max_examples=100, deadline=None, derandomize=True, database=None)
-@given(st.text("aø12 .,:;()/\n<", max_size=60))
+@given(st.text("aø17 .,:;()/\n<", max_size=60))  # without a 2, no numbers count on
 def test_words_and_numbers_are_never_lost(text):
     assert "".join(render(text).striptags().split()) == "".join(text.split())
 
