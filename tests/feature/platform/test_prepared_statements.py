@@ -2,12 +2,16 @@
 
 import sqlite3
 
+import pytest
+
 from portal.core import clock
 from portal.extensions import db
 from portal.platform.auth.roles import read_roles
 
 
-def test_roles_are_read_without_planning_their_statement_again(app, session, make):
+def test_roles_are_read_without_planning_their_statement_again(app, session, make, dialect):
+    if dialect != "sqlite":
+        pytest.skip("SQLite alone tells when it prepares a statement")
     first, second = make.Person().id, make.Person().id
     session.commit()
     planned = []
