@@ -29,4 +29,5 @@ def test_a_part_in_an_earlier_round_opens_no_evidence_to_whose_part_was_ended(br
     browser.sign_in(expert.person)
     browser.get("assessments.pack", id=pack.assessment.id)
     expert.ended_at = days(0)
+    make.AssessmentExpert(assessment=pack.assessment)  # the part of a colleague goes on
     browser.get("assessments.pack", id=pack.assessment.id, expect=409)

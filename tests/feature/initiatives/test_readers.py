@@ -23,6 +23,13 @@ def test_an_expert_reads_no_request_to_another_initiative(browser, make, item, e
     browser.get("initiatives.help_request", id=other.id, expect=404)
 
 
+def test_an_expert_finds_no_closed_offer_of_another_initiative(browser, make, item, expert):
+    item.is_open, other = False, make.CatalogueItem(is_open=False)
+    browser.sign_in(expert.person)
+    browser.get("initiatives.item", id=item.id)
+    browser.get("initiatives.item", id=other.id, expect=404)
+
+
 def test_who_leads_one_initiative_finds_no_contract_of_another(browser, make, expert):
     own = make.InitiativeContract(partner__initiative=expert.initiative)
     other = make.InitiativeContract()

@@ -114,6 +114,8 @@ def test_a_company_reads_the_session_that_it_came_to_on_its_last_day(browser, ma
     browser.fill("programmes.end_participation", {"reason": "Was bought."}, id=place.id)
     browser.sign_in(founder)
     browser.get("programmes.cohort_session", id=held.id, expect=200)
+    of_another_cohort = make.CohortSession(starts_at=held.starts_at)
+    browser.get("programmes.cohort_session", id=of_another_cohort.id, expect=404)
 
 
 def test_nobody_is_preselected_in_place_of_a_blocked_responsible_person(browser, make, place):
